@@ -22,5 +22,6 @@ mod random_calls;
 pub(crate) mod rumor_metrics;
 pub(crate) mod snapshot;
 pub(crate) mod spread;
+pub(crate) mod standing;
 pub(crate) mod theory;
 pub(crate) mod why;

@@ -141,6 +141,17 @@ impl Kind {
     };
 }
 
+/// Returns the books of some rumors, each once, in the order of their ids. A deletion counts only if there is nothing else.
+pub(crate) fn distinct_books(rumors: &[Message]) -> Vec<BookId> {
+    let mut books = Vec::from_iter(rumors.iter().map(|rumor| rumor.book));
+    books.sort_unstable();
+    books.dedup();
+    if books.len() > 1 {
+        books.retain(|book| *book != BookId::GONE);
+    }
+    books
+}
+
 /// The contents of a message between nodes, with its kind.
 ///
 /// Each variant contains the kind, because a separate field would make every message in flight larger.

@@ -65,6 +65,7 @@ pub(crate) use link::{DeliveryOutcome, LinkSelector, Links, Transmission};
 pub use loss::Loss;
 pub(crate) use loss::SECOND_COPY;
 pub(crate) use packed::Packed;
+pub(crate) use rate::Rate;
 
 pub(crate) use fast_path::{Delivered, FastOutcome};
 pub(crate) use flight::Multicast;
@@ -86,6 +87,7 @@ mod packed;
 mod port;
 mod prefetch;
 mod queue;
+mod rate;
 mod regions;
 mod sending;
 mod shaping;
@@ -136,6 +138,7 @@ pub struct Network<W> {
     last_number: u64,
     /// What became of all messages so far.
     ledger: Ledger,
+    recent: rate::RecentTraffic,
 }
 
 /// The most messages in flight; a message sent beyond that is dropped at once, and counted.
@@ -166,6 +169,7 @@ impl<W: Clone> Network<W> {
             traps: Vec::new(),
             last_number: 0,
             ledger: Ledger::default(),
+            recent: rate::RecentTraffic::default(),
         }
     }
 

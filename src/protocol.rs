@@ -156,6 +156,11 @@ impl ProtocolInfo {
     pub(crate) fn has_partial_views(&self) -> bool {
         self.writes_to_strangers && !self.keeps_watch
     }
+
+    /// Returns whether it is about who is alive or who knows whom, and works on that in every round. Books are then only its cargo.
+    pub(crate) fn is_about_members(&self) -> bool {
+        self.keeps_watch || self.has_partial_views()
+    }
 }
 
 /// The description of a packet kind.
@@ -167,25 +172,49 @@ pub(crate) struct PacketKind {
     pub brief: &'static str,
     /// The shape in pictures.
     pub mark: PacketMark,
+    is_set: bool,
 }
 
 impl PacketKind {
+    /// Returns the same for a packet whose few elements are what matters, so that a line names them and counts each once.
+    const fn of_set(self) -> Self {
+        Self {
+            is_set: true,
+            ..self
+        }
+    }
+
     /// Describes a packet with news.
     const fn news(says: &'static str, brief: &'static str) -> Self {
         let mark = PacketMark::News;
-        Self { says, brief, mark }
+        Self {
+            says,
+            brief,
+            mark,
+            is_set: false,
+        }
     }
 
     /// Describes a request.
     const fn question(says: &'static str, brief: &'static str) -> Self {
         let mark = PacketMark::Question;
-        Self { says, brief, mark }
+        Self {
+            says,
+            brief,
+            mark,
+            is_set: false,
+        }
     }
 
     /// Describes an answer without news.
     const fn answer(says: &'static str, brief: &'static str) -> Self {
         let mark = PacketMark::Answer;
-        Self { says, brief, mark }
+        Self {
+            says,
+            brief,
+            mark,
+            is_set: false,
+        }
     }
 }
 
@@ -674,6 +703,19 @@ impl Kind {
     /// Returns whether it belongs to a protocol for news, not to one for membership.
     pub(crate) fn is_of_dissemination(self) -> bool {
         self.protocol < Membership::FIRST
+    }
+
+    pub(crate) fn layer(self) -> Layer {
+        if self.is_of_dissemination() {
+            Layer::Dissemination
+        } else {
+            Layer::Membership
+        }
+    }
+
+    /// Returns whether its books or nodes are a set. A book that several nodes have picked then counts once.
+    pub(crate) fn carries_set(self) -> bool {
+        kind(self).is_set
     }
 }
 

@@ -347,9 +347,15 @@ impl Simulation {
     }
 
     /// Returns the protocol that the room is about, while it still runs. Piggyback and SWIM run as the same pair, for example.
-    #[cfg(any(test, all(target_arch = "wasm32", feature = "ui")))]
     pub(crate) fn chosen_protocol(&self) -> Option<guide::Entry> {
         self.chosen.filter(|entry| entry.is_in(&self.choice))
+    }
+
+    /// Returns whether that protocol is about who is alive, or about who knows whom.
+    #[cfg(any(test, all(target_arch = "wasm32", feature = "ui")))]
+    pub(crate) fn is_about_members(&self) -> bool {
+        self.chosen_protocol()
+            .is_some_and(|entry| entry.about.is_about_members())
     }
 
     /// Returns an empty run at time zero with the seed, the people and the custom protocol of this one.

@@ -8,6 +8,7 @@ pub(crate) use self::wording::{Sentence, Wording};
 use crate::base::english::{counted, grouped, listed, plural};
 use crate::base::text::joined;
 use crate::base::time::{SimTime, seconds};
+use crate::message::BookId;
 use crate::message::directory::Directory;
 use crate::message::{Liveness, Message, NodeId, Packet};
 use crate::protocol::{Forwarding, Verdict, kind, subject};
@@ -151,6 +152,9 @@ fn items(outline: Outline) -> String {
     counted(outline.count.into(), noun)
 }
 
+/// The most nodes of a packet that a line on a card names.
+const NAMED_MAX: usize = 3;
+
 /// Turns the events of a run into sentences.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Narrator<'a> {
@@ -209,13 +213,25 @@ impl<'a> Narrator<'a> {
             (Some(origin), Packet::Versions(..)) => {
                 return format!("{} {}'s book", brief.replace(" {}", ""), self.name(origin));
             }
+            (None, Packet::Opinions(kind, _, all))
+                if kind.carries_set() && (1..=NAMED_MAX).contains(&all.len()) =>
+            {
+                let names = Vec::from_iter(all.iter().map(|said| self.name(said.about)));
+                return brief.replace("{}", &names.join(", "));
+            }
             // The first opinion only names the subject.
             (Some(node), _) => (
                 format!("{brief} {}", self.name(node)),
                 packet.opinions().get(1..).unwrap_or_default(),
             ),
             (None, _) => (
-                self.outlined(Outline::of(packet), packet.rumors().first()),
+                self.outlined(
+                    Outline::of(packet),
+                    packet
+                        .rumors()
+                        .iter()
+                        .min_by_key(|rumor| rumor.book == BookId::GONE),
+                ),
                 packet.opinions(),
             ),
         };

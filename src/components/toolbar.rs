@@ -62,7 +62,7 @@ impl ToolbarSummary {
             // A failure detector or an overlay is what such a room is about.
             protocol_label: match config.about_membership() {
                 _ if let Some(chosen) = room.chosen_protocol => capital(chosen.guide.title),
-                membership if membership.keeps_watch || membership.has_partial_views() => {
+                membership if membership.is_about_members() => {
                     format!("{} + {protocol_name}", capital(membership.display_name()))
                 }
                 _ => capital(protocol_name),

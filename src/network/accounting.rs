@@ -3,9 +3,11 @@
 //! The first [`ACCOUNTS_MAX`](super::ACCOUNTS_MAX) links have an account each in the ledger. A message on any other link is
 //! counted at the port of its sender and at that of its receiver, so the sums stay exact.
 
+use super::Rate;
 use super::ledger::{AccountId, End, Faults, Link};
 use super::{Account, Amount, Flight, Multicast, Network};
 use crate::message::NodeId;
+use crate::protocol::Layer;
 
 /// The flag of a message on a link without an account. The other bits are the receiver that it was sent to.
 const NO_ACCOUNT_FLAG: AccountId = 1 << 31;
@@ -97,6 +99,8 @@ impl<W: Clone> Network<W> {
     pub(super) fn count_sent(&mut self, message: &Multicast<'_>, count: u64) -> usize {
         let amount = Amount::of(count, message.bytes);
         self.ledger.count_sent(amount);
+        self.recent
+            .count(self.now, message.packet.kind().layer(), amount);
         if !message.packet.brings_news() {
             self.ledger.note_control(amount);
         }
@@ -151,6 +155,7 @@ impl<W: Clone> Network<W> {
     #[inline(never)]
     pub(crate) fn count_rider(&mut self, from: NodeId, to: NodeId) {
         self.ledger.count_rider();
+        self.recent.count_rider();
         self.port(from).sent -= 1;
 
         let sender = self.ports.place(from);
@@ -161,6 +166,11 @@ impl<W: Clone> Network<W> {
             bytes: 0,
         };
         self.count_rare(rider, |faults| &mut faults.riders);
+    }
+
+    /// Returns what the protocol on a layer has sent a second, over the last ten to twenty seconds.
+    pub(crate) fn rate(&self, layer: Layer) -> Rate {
+        self.recent.rate(self.now, layer)
     }
 
     /// Counts a duplicate of a message.

@@ -54,6 +54,7 @@ pub(crate) mod pace;
 mod page;
 pub(crate) mod parts;
 mod question;
+mod recovery;
 mod replay;
 pub(crate) mod results;
 mod rounds;
@@ -69,6 +70,7 @@ impl Caption {
         let (headline_rule, headline) = headlines::choose(facts);
         let (line_rule, line) = second_lines::choose(facts, &headline);
         let onward = first_minute::onward(facts, &headline);
+        let greeting = page::shared_trouble(facts, &headline);
 
         let mut caption = Self::assemble(
             headline,
@@ -77,6 +79,7 @@ impl Caption {
             facts.page.path.is_some(),
             [headline_rule, line_rule],
         );
+        caption.notes.extend(greeting);
         caption.steps = first_minute::steps(facts, &caption);
         caption
     }

@@ -188,7 +188,7 @@ fn layer_in_front(session: &Session) -> Layer {
         {
             chosen.layer
         }
-        None if membership.keeps_watch || membership.has_partial_views() => Layer::Membership,
+        None if membership.is_about_members() => Layer::Membership,
         None => Layer::Dissemination,
     }
 }

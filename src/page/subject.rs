@@ -29,8 +29,8 @@ pub(crate) mod dare;
 pub(crate) mod exchange;
 pub(crate) mod following;
 pub(crate) mod forecast;
-pub(crate) mod membership;
 pub(crate) mod prospect;
+pub(crate) mod recovery;
 pub(crate) mod shortcuts;
 pub(crate) mod showcase;
 pub(crate) mod story;
@@ -128,6 +128,11 @@ impl Subject {
     /// Returns whether the visitor has chosen a book to follow. Suspected crashes then appear only on the cards, not in the caption.
     pub(crate) fn is_about_book(&self) -> bool {
         self.choice().is_book() && self.followed().is_some()
+    }
+
+    /// Returns whether it is who is alive, or who knows whom, because the chosen protocol is about that.
+    pub(crate) fn is_about_members(&self, run: &Simulation) -> bool {
+        run.is_about_members() && self.choice() == Choice::Automatic
     }
 
     /// Starts afresh, because the run has jumped in time.

@@ -105,6 +105,7 @@ impl Protocol for State {
         title: "Anti-entropy",
         tagline: "swap all you know",
         scenario: "comparing-notes",
+        goes_on: Some("nodes go on comparing tables, because none knows that all have heard."),
         fit: |_| Fit::new("anti-entropy over everyone", Wiring::Complete, 3_000, 600),
         rules: &[
             "Each round, show your table to someone at random.",

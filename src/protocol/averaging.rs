@@ -94,6 +94,7 @@ impl Protocol for State {
         labels: &["Partners"],
         patience: Some(|_, round| round),
         effects: Some(Effects {
+            restart: Some("A restarted node begins again with a newly drawn number."),
             crash: "What a dead node has mixed into the others' numbers stays there.",
             pause: "A frozen node answers late, when its partners' numbers have moved on.",
             split: "Each side can only move towards its own average.",

@@ -103,9 +103,9 @@ impl Protocol for State {
         is: "Nodes work out which books anybody has read. All end with the same answer, in whatever order messages arrive.",
         paper: "Shapiro et al. 2011, CRDTs; Almeida et al. 2018",
         kinds: &[
-            PacketKind::news("an update of {}", "{}"),
+            PacketKind::news("an update of {}", "{}").of_set(),
             PacketKind::answer("an acknowledgement", "have them"),
-            PacketKind::news("a removal of {}", "removed {}"),
+            PacketKind::news("a removal of {}", "removed {}").of_set(),
             PacketKind::answer("an acknowledgement of the removal", "have removed"),
             PacketKind::question("a notice of its restart", "restarted"),
             PacketKind::answer("a welcome back", "welcome"),
@@ -142,6 +142,7 @@ impl Protocol for State {
         ],
         labels: &["Data type", "Sends"],
         effects: Some(Effects {
+            restart: None,
             crash: "The updates that a dead node has passed on live on in the other copies.",
             pause: "A frozen node falls behind. After the thaw, merging makes up for that.",
             split: "Each side goes on updating its own copies, and nobody has to wait.",

@@ -55,8 +55,8 @@ impl Protocol for State {
         is: "Nodes keep swapping their peers. Dead ones are forgotten, and the room stays connected.",
         paper: "Voulgaris, Gavidia, van Steen 2005, algorithm 2",
         kinds: &[
-            PacketKind::question("an offer of {}", "swap {}"),
-            PacketKind::answer("{} in return", "{}"),
+            PacketKind::question("an offer of {}", "swap {}").of_set(),
+            PacketKind::answer("{} in return", "{}").of_set(),
         ],
         options: &[
             ProtocolOption::new(&["view"])
@@ -76,10 +76,12 @@ impl Protocol for State {
         title: "Cyclon",
         tagline: "keep swapping",
         scenario: "swapping-peers",
+        goes_on: Some("nodes go on swapping peers, so that links to the dead disappear."),
         fit: |count| {
+            // With a view of 2, one peer is dropped and the other offered, so nothing is left to chance, and a book can stall for good.
             let view = match count {
-                0..=6 => 2,
-                7..=16 => 3,
+                0..=6 => 3,
+                7..=16 => 4,
                 _ => 5,
             };
             Fit::new(
@@ -118,6 +120,7 @@ impl Protocol for State {
         arrows: &["take {}", "take {}"],
         labels: &["View size", "Shuffle length"],
         effects: Some(Effects {
+            restart: None,
             crash: "Links to a dead node grow old, and are dropped one by one.",
             pause: "A frozen node answers no offer, so the others drop their links to it.",
             split: "Links across the wall are dropped one by one, and not replaced.",

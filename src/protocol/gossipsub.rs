@@ -211,6 +211,7 @@ impl Protocol for State {
         title: "Gossipsub",
         tagline: "Ethereum, IPFS",
         scenario: "a-mesh",
+        goes_on: Some("nodes tend their mesh, and announce recent books for a few more rounds."),
         fit: |count| {
             // A node announces only to peers outside its mesh, so it needs some.
             let mesh = if count <= 6 {

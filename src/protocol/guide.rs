@@ -103,6 +103,8 @@ pub(crate) struct Effects {
     pub(crate) split: &'static str,
     pub(crate) heal: &'static str,
     pub(crate) loss: &'static str,
+    /// `None` if a restarted node is taken back like any other.
+    pub(crate) restart: Option<&'static str>,
 }
 
 /// The links that a room needs before a protocol begins.
@@ -202,6 +204,8 @@ pub(crate) struct Guide {
     pub labels: &'static [&'static str],
     /// Whether its nodes go on talking in every round, even if nothing is new.
     pub(crate) never_rests: bool,
+    /// What its nodes go on doing when all have heard the news, after "Messages still fly: ". `None` if they only repeat the news, or rest.
+    pub(crate) goes_on: Option<&'static str>,
     /// Whether it does nothing without rounds.
     pub needs_rounds: bool,
     /// The time within which a node expects an answer, given the length of a round, if later answers do harm. That is its timeout.
@@ -229,6 +233,7 @@ impl Guide {
         effects: None,
         labels: &[],
         never_rests: false,
+        goes_on: None,
         needs_rounds: true,
         patience: None,
     };

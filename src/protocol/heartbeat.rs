@@ -89,6 +89,7 @@ impl Protocol for State {
         title: "Heartbeats",
         tagline: "count and compare",
         scenario: "counting-heartbeats",
+        goes_on: Some("nodes go on sending their counts of heartbeats, to notice a failure."),
         fit: |count| {
             // A count needs about log n rounds to get round.
             let fail = 3 * count.max(8).ilog2();
@@ -134,6 +135,7 @@ impl Protocol for State {
             "Contact the dead",
         ],
         effects: Some(Effects {
+            restart: Some("A restarted node counts from 1 again, so its heartbeats look old."),
             crash: "Nobody is told. The dead node's count just stops rising.",
             pause: "A frozen node's count stands still, just like a dead one's.",
             split: "The other side's counts stand still, as if those nodes had died.",

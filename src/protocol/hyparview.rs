@@ -113,6 +113,7 @@ impl Protocol for State {
         title: "HyParView",
         tagline: "a few close friends",
         scenario: "friends-in-reserve",
+        goes_on: Some("nodes go on checking their peers and swapping their spares."),
         fit: |count| {
             // A node has spares only if it cannot take everyone as a peer.
             let (active, passive) = match count {
@@ -161,6 +162,7 @@ impl Protocol for State {
         labels: &["Active view", "Passive view", "Rejoin"],
         needs_rounds: false,
         effects: Some(Effects {
+            restart: None,
             crash: "A dead node's peers notice that, and ask a spare to take its place.",
             pause: "A frozen node passes nothing on, so news needs other peers.",
             split: "Peers across the wall are replaced with spares from the same side.",

@@ -218,6 +218,7 @@ impl Protocol for State {
         title: "memberlist",
         tagline: "Consul",
         scenario: "a-false-alarm",
+        goes_on: Some("nodes go on pinging each other, to notice a failure."),
         fit: |_| {
             Fit::new(
                 "piggyback over memberlist news gossip",
@@ -293,6 +294,7 @@ impl Protocol for State {
         }),
         patience: Some(|_, round| round),
         effects: Some(Effects {
+            restart: None,
             crash: "Nobody is told. Only a ping without an ack raises a suspicion.",
             pause: "To a ping, a frozen node looks just like a dead one.",
             split: "Pings across the wall get no ack, so each side suspects the other.",

@@ -118,6 +118,7 @@ impl Protocol for State {
         title: "Phi accrual",
         tagline: "Akka, Cassandra",
         scenario: "growing-doubt",
+        goes_on: Some("nodes go on sending heartbeats, to notice a failure."),
         fit: |_| Fit::new("mail over phi normal pause 2", Wiring::Complete, 1_000, 200),
         rules: &[
             "Each round, send everyone a heartbeat.",
@@ -140,6 +141,7 @@ impl Protocol for State {
         arrows: &["heartbeat"],
         labels: &["Threshold", "Distribution", "Acceptable pause"],
         effects: Some(Effects {
+            restart: None,
             crash: "Nobody is told. Each missing heartbeat raises the doubt, φ.",
             pause: "A frozen node sends no heartbeats, so the doubt rises as after a crash.",
             split: "No heartbeat crosses the wall, so each side's doubt of the other rises.",

@@ -87,6 +87,7 @@ impl Protocol for State {
         arrows: &["half: sum {}, weight {weight}"],
         labels: &["Silent after"],
         effects: Some(Effects {
+            restart: Some("A restarted node begins again with a newly drawn number."),
             crash: "A dead node takes its part of the sum and the weight with it.",
             pause: "Shares wait at a frozen node, so the others' guesses lack them.",
             split: "Each share that is sent across the wall is lost for good.",

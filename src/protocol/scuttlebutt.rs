@@ -95,6 +95,9 @@ impl Protocol for State {
         title: "Scuttlebutt",
         tagline: "Cassandra",
         scenario: "only-what-is-missing",
+        goes_on: Some(
+            "nodes go on comparing version numbers, because none knows that all have heard.",
+        ),
         fit: |_| Fit::new("scuttlebutt over everyone", Wiring::Complete, 2_000, 400),
         rules: &[
             "Each round, send your version numbers to someone.",

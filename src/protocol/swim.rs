@@ -160,6 +160,7 @@ impl Protocol for State {
         title: "SWIM",
         tagline: "ping, ask, suspect",
         scenario: "ping-ask-suspect",
+        goes_on: Some("nodes go on pinging each other, to notice a failure."),
         fit: |_| Fit::new("piggyback over swim", Wiring::Cluster, 2_000, 200),
         rules: &[
             "Each round, ping one member.",
@@ -211,6 +212,7 @@ impl Protocol for State {
         ],
         patience: Some(|_, round| round),
         effects: Some(Effects {
+            restart: None,
             crash: "Nobody is told. Only a ping without an ack raises a suspicion.",
             pause: "To a ping, a frozen node looks just like a dead one.",
             split: "Pings across the wall get no ack, so each side suspects the other.",

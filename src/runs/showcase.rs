@@ -56,7 +56,7 @@ impl Showcase {
         };
         let is_usual = members.applied_to(news.applied_to(ProtocolConfig::default())) == *config;
         // A failure detector or an overlay is what such a room is about.
-        let is_about_members = members.about.keeps_watch || members.about.has_partial_views();
+        let is_about_members = members.about.is_about_members();
         is_usual.then(|| Self::of(if is_about_members { &members } else { &news }))
     }
 
@@ -99,7 +99,7 @@ impl Showcase {
     /// Returns whether it is about who is alive or who is connected, and not about books.
     pub(crate) fn is_about_members(self) -> bool {
         let about = self.entry().about;
-        about.keeps_watch || about.has_partial_views()
+        about.is_about_members()
     }
 
     /// Returns the protocol after its own in the list of all; after the last one, the first.

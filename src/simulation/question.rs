@@ -302,7 +302,7 @@ impl Simulation {
         thought_alive.map(|belief| belief.said.about).eq(running)
     }
 
-    fn doubt_about(&self, about: NodeId) -> Doubt {
+    pub(crate) fn doubt_about(&self, about: NodeId) -> Doubt {
         let mut doubt = Doubt {
             about,
             status: self.status(about),

@@ -2,11 +2,16 @@
 
 use super::run::FinishedRun;
 use crate::analysis::diagnosis::{Outlook, goals};
+use crate::analysis::news::{Audience, News};
 use crate::analysis::question::QuestionView;
 use crate::analysis::snapshot::bytes;
+use crate::analysis::standing::Standing;
 use crate::base::english::{grouped, percent};
 use crate::base::text::printable;
 use crate::base::time::{SimTime, seconds};
+use crate::protocol::Layer;
+use crate::protocol::guide::running;
+use crate::simulation::Simulation;
 
 /// Returns the title of a run and its figures in words.
 pub(super) fn text(ended: &FinishedRun) -> String {
@@ -94,12 +99,52 @@ pub(super) fn text(ended: &FinishedRun) -> String {
             ),
         ));
     }
+    lines.extend(last_book(run).map(|words| ("last book", words)));
+    lines.extend(membership(run).map(|words| ("membership", words)));
     lines.push(("seed", summary.seed.to_string()));
     lines.push(("fingerprint", summary.fingerprint));
     let violations = summary.violations.into_iter();
     lines.extend(violations.map(|violation| ("bug", violation)));
     let title = printable(&ended.title);
     format!("{title}\n\n{}", list(&lines))
+}
+
+/// Returns how far the book has come that a command has given last. The figures of all rumors would hide it.
+fn last_book(run: &Simulation) -> Option<String> {
+    let news = News::last_changed(run)
+        .filter(|news| run.tells_favourites() && news.version > 1 && news.is_newest(run))?;
+    let audience = Audience::of(run, news)?;
+    let picked_at = audience.hearings[audience.origin]?.at;
+    let reach = if audience.is_complete() {
+        format!(
+            "all heard it after {}",
+            seconds(SimTime::ZERO + audience.last_heard_at().since(picked_at))
+        )
+    } else {
+        format!(
+            "{} of {} have heard it",
+            grouped(audience.heard as u64),
+            grouped(audience.alive as u64)
+        )
+    };
+    Some(format!("{}: {reach}", printable(&audience.title)))
+}
+
+/// Returns the state and the cost of a membership protocol that works in every round.
+fn membership(run: &Simulation) -> Option<String> {
+    let entry =
+        running(run.choice(), Layer::Membership).filter(|entry| entry.about.is_about_members())?;
+    let rate = run.network().rate(Layer::Membership).messages;
+    let cost = format!(
+        "{} has lately sent {rate:.1} messages a second.",
+        entry.guide.title
+    );
+    // The question of a failure detector has its own lines.
+    Some(if entry.about.keeps_watch {
+        cost
+    } else {
+        format!("{} {cost}", Standing::of(run).headline)
+    })
 }
 
 /// Returns names and values in two columns.

@@ -353,6 +353,27 @@ fn a_puzzle_as_json_has_its_fewest_moves_or_null() {
 }
 
 #[test]
+fn the_summary_has_the_book_under_study_and_the_cost_of_the_membership() {
+    for topology in ["line", "grid", "cube", "complete"] {
+        let summary = printed(&[
+            "run",
+            "the-florida-assignment",
+            "--set",
+            &format!("topology={topology}"),
+        ]);
+        assert!(
+            summary.contains("last book  Dune: all heard it after"),
+            "{summary}"
+        );
+    }
+    let summary = printed(&["run", "swapping-peers"]);
+    assert!(
+        summary.contains("are connected. Cyclon has lately sent "),
+        "{summary}"
+    );
+}
+
+#[test]
 fn a_run_is_summed_up_for_people() {
     write("summary.txt", &format!("# Two friends\n{TWO}"));
     let summary = "\

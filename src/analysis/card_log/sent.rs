@@ -1,7 +1,7 @@
 //! The messages that a node has sent at one instant, grouped by their content.
 
 use crate::base::time::SimTime;
-use crate::message::{Message, NodeId, Packet};
+use crate::message::{Message, NodeId, Opinion, Packet};
 use crate::network::Flight;
 use crate::simulation::journal::loss::Loss;
 use crate::simulation::journal::note::{Note, Outline};
@@ -20,14 +20,20 @@ pub(super) enum Content<'a> {
 
 impl<'a> Content<'a> {
     /// Returns what messages have in common if a line of the log can stand for them all.
-    fn key(self) -> (Outline, Option<(NodeId, u64)>) {
+    fn key(self) -> (Outline, Option<(NodeId, u64)>, &'a [Opinion]) {
+        let named = match self {
+            Self::Packet(packet) if packet.kind().carries_set() => packet.opinions(),
+            _ => &[],
+        };
         let (outline, rumor) = match self {
             Self::Packet(packet) => (Outline::of(packet), packet.rumors().first()),
             Self::Outline(outline, rumor) => (outline, rumor),
         };
         match rumor {
-            Some(rumor) if outline.count == 1 => (outline, Some((rumor.origin, rumor.version))),
-            _ => (outline, None),
+            Some(rumor) if outline.count == 1 => {
+                (outline, Some((rumor.origin, rumor.version)), named)
+            }
+            _ => (outline, None, named),
         }
     }
 

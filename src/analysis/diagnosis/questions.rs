@@ -14,7 +14,7 @@ const SOURCES_MAX: usize = 16;
 /// Obstacles before nodes whose answers are not right.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Blockage {
-    /// A node whose news cannot pass them; `None` if the nodes themselves are frozen, or the script is silent.
+    /// A node whose news cannot pass them; `None` if the nodes themselves are frozen, the script is silent, or the news is no one node's.
     pub source: Option<NodeId>,
     /// It has at least one finding. Its outlook is open if the protocol may find another way.
     pub diagnosis: Diagnosis,
@@ -64,7 +64,29 @@ pub(crate) fn blockage(run: &Simulation) -> Option<Blockage> {
     } else {
         smallest_side(run, &poll)
     };
+    let obstacles = obstacles.map(|blockage| match question {
+        Question::Value => Blockage {
+            source: unheard_origin(run, &blockage.diagnosis),
+            ..blockage
+        },
+        // Guesses mix, so they are nobody's news.
+        Question::Average => Blockage {
+            source: None,
+            ..blockage
+        },
+        _ => blockage,
+    });
     obstacles.or_else(|| silent_script(run, &poll, &wrong))
+}
+
+/// Returns a node beyond the first obstacle whose own favourite has not passed it. Others there have that news too, but it is not theirs.
+fn unheard_origin(run: &Simulation, diagnosis: &Diagnosis) -> Option<NodeId> {
+    let lacking = &diagnosis.findings[0].nodes;
+    let mut beyond = run.ids_where(|member| member.status == Status::Up);
+    beyond.retain(|node| !lacking.contains(node));
+    beyond
+        .into_iter()
+        .find(|origin| lacking.iter().any(|node| !run.holds_newest(*node, *origin)))
 }
 
 /// Returns the same without a fault whose end would not help.

@@ -7,6 +7,8 @@ use super::{
 use crate::base::english::{capital, counted, grouped, listed, plural};
 use crate::base::time::{SimTime, tenths};
 use crate::message::NodeId;
+use crate::protocol::Layer;
+use crate::protocol::guide::running;
 use crate::simulation::{PendingJoin, Simulation, Status};
 
 /// The most nodes that are named; more are counted.
@@ -194,7 +196,7 @@ impl<'a> Wording<'a> {
             Cause::TtlRanOut { at, .. } => {
                 format!("{cause} at {}, before it reached {who}", self.name(*at))
             }
-            Cause::Lost(copies) => loss_sentence(finding, copies, nodes, &who, self.repeater()),
+            Cause::Lost(copies) => loss_sentence(finding, copies, nodes, &who, &self.repeater()),
             // A script has no interest to lose, so the sentence shows what it did.
             Cause::LostInterest { teller, at } if self.run.choice().about().is_custom => format!(
                 "{cause} before {who} had heard: {} stopped sending at {}",
@@ -273,12 +275,21 @@ impl<'a> Wording<'a> {
     }
 
     /// Returns the beginning of the clause that says why news does not come again.
-    fn repeater(self) -> &'static str {
-        if self.run.choice().about().floods && self.run.settings().gossip().is_none() {
-            "without rounds nobody repeats"
-        } else {
-            "this protocol does not repeat"
+    fn repeater(self) -> String {
+        let choice = self.run.choice();
+        if choice.about().floods && self.run.settings().gossip().is_none() {
+            return "without rounds nobody repeats".to_owned();
         }
+        // Where a membership protocol was chosen, "this protocol" would be taken for that one.
+        let is_partner = self
+            .run
+            .chosen_protocol()
+            .is_some_and(|entry| entry.layer == Layer::Membership);
+        let partner = running(choice, Layer::Dissemination).filter(|_| is_partner);
+        format!(
+            "{} does not repeat",
+            partner.map_or("this protocol", |entry| entry.title(choice))
+        )
     }
 
     /// Returns the sentence for [`Cause::Unjoined`]. `cause` is its name.

@@ -5,6 +5,7 @@ use crate::analysis::snapshot::titles::ttl_matters;
 use crate::base::english::{capital, counted, listed};
 use crate::base::time::tenths;
 use crate::draw::people::shortened;
+use crate::message::distinct_books;
 use crate::message::{BookId, Kind, Mass, Message, NodeId, Packet};
 use crate::protocol::guide::running;
 use crate::protocol::{Layer, subject};
@@ -107,6 +108,11 @@ fn says(run: &Simulation, act: &Act, packet: &Packet) -> String {
         Packet::Rumor(_, rumor) if kind == Kind::RUMOR && ttl_matters(run) => {
             format!("{}, TTL {}", book(run, rumor.book), rumor.ttl)
         }
+        Packet::Rumors(_, all) if kind.carries_set() => few(
+            distinct_books(all).into_iter().map(|id| book(run, id)),
+            2,
+            "book",
+        ),
         Packet::Rumor(..) | Packet::Rumors(..) | Packet::Custom(..) => books(run, packet.rumors()),
         Packet::Versions(_, all) if all.len() > 2 => counted(all.len() as u64, "book"),
         Packet::Versions(_, all) => few(all.iter().map(|id| version(run, *id)), 2, "book"),

@@ -21,6 +21,7 @@ use crate::page::action::Action;
 use crate::page::picture::implied_links::is_implied;
 use crate::page::picture::suspicions::Suspicion;
 use crate::page::room::view::RoomView;
+use crate::page::subject::following::UNFOLLOWED_MAX;
 
 /// The size of the origin of followed news, relative to other dots.
 const ORIGIN_SCALE: f64 = 1.3;
@@ -306,6 +307,19 @@ fn Links(props: &LinksProps) -> Html {
             <line key={key_of(a << 16 | b)} {class} x1={px(from.x)} y1={px(from.y)} x2={px(to.x)} y2={px(to.y)} />
         })
     });
+    // Without these, a tree or a mesh that has lost a node would look like islands that nothing connects.
+    let is_unused = |(index, (a, b, _)): &(usize, &(usize, usize, bool))| {
+        is_implied(*index)
+            && node_ids.len() <= UNFOLLOWED_MAX
+            && [a, b]
+                .iter()
+                .all(|end| props.statuses.get(**end) == Some(&Status::Up))
+    };
+    let unused = links
+        .iter()
+        .enumerate()
+        .filter(is_unused)
+        .map(|(_, &(a, b, _))| (a, b));
     let one_way = links
         .iter()
         .enumerate()
@@ -338,6 +352,7 @@ fn Links(props: &LinksProps) -> Html {
         (links_per_node > 4.0).then(|| format!("--faint: {:.2}", (1.2 / links_per_node).min(0.2)));
     html! {
         <>
+            { line_path("implied-links", unused, seating) }
             <g class={classes!("links", (links.len() <= FEW_LINKS_MAX).then_some("few"))} style={fade_style}>
                 { for lines }
                 <path class="link-directions" d={arrows} />

@@ -89,7 +89,7 @@ fn protocol_details(props: &ProtocolDialogProps, entry: Entry) -> Html {
     html! {
         <section class="protocol-details" aria-label={entry.guide.title}>
             <h3>{ entry.guide.title }</h3>
-            <p>{ showcase.idea() }</p>
+            <p>{ "In its demonstration: " }{ showcase.idea() }</p>
             { renewed_with(entry.about.name, html! { <ProtocolPreview {entry} /> }) }
             { paragraph("note", entry.about.paper) }
             { read_the_code(dispatch, &entry, "Read and change the code") }

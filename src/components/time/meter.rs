@@ -4,9 +4,12 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::analysis::snapshot::Snapshot;
+use crate::analysis::snapshot::{Snapshot, bytes};
 use crate::base::english::{grouped, percent};
+use crate::network::Rate;
 use crate::page::room::view::{HeardCount, RoomView};
+use crate::protocol::Layer;
+use crate::protocol::guide::Entry;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct MeterProps {
@@ -44,11 +47,14 @@ pub(crate) fn SpreadMeter(props: &MeterProps) -> Html {
     }
 }
 
-/// The number of messages for the followed book, or else that of all messages.
+/// The chosen protocol's messages a second, or else the number of messages for the followed book, or else that of all messages.
 #[component]
 pub(crate) fn MessageMeter(props: &MeterProps) -> Html {
     let room = &props.room;
     let summary = &props.snapshot.summary;
+    if let Some((entry, rate)) = room.protocol_rate {
+        return rate_meter(entry, rate, summary.sent);
+    }
     let book = room
         .followed_news
         .as_ref()
@@ -83,5 +89,31 @@ pub(crate) fn MessageMeter(props: &MeterProps) -> Html {
             { if count == 1 { " message" } else { " messages" } }
             { scope }
         </span>
+    }
+}
+
+fn rate_meter(entry: Entry, rate: Rate, sent: u64) -> Html {
+    let title = format!(
+        "The messages of {} alone, over the last 10 to 20 s. They have {} bytes a second, without headers. The room has sent {} in all",
+        entry.guide.title,
+        grouped(rate.bytes.round() as u64),
+        grouped(sent)
+    );
+    let unit = if entry.layer == Layer::Membership {
+        " own messages/s"
+    } else {
+        " messages/s"
+    };
+    let figure = if rate.messages < 10.0 {
+        format!("{:.1}", rate.messages)
+    } else {
+        grouped(rate.messages.round() as u64)
+    };
+    // The size of a set or a sum is part of its cost; that of a ping hardly matters.
+    html! {
+        <>
+            <span class="sent-so-far" title={title.clone()}><strong>{ figure }</strong>{ unit }</span>
+            if entry.layer == Layer::Dissemination { <span {title}>{ bytes(rate.bytes.round() as u64) }{ "/s" }</span> }
+        </>
     }
 }

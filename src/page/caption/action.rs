@@ -57,6 +57,9 @@ impl Facts<'_> {
                     self.name(introducer)
                 )
             }
+            Command::Link(..) if let count @ 3.. = self.links_at_once() => {
+                format!("linked {count} pairs of nodes")
+            }
             Command::Partition(_) => "split the room".to_owned(),
             Command::Restart {
                 target: Target::All,
@@ -98,6 +101,17 @@ impl Facts<'_> {
             "{} {did}.",
             self.actions.source(self.run.commands().len() - 1)
         ))
+    }
+
+    /// Returns how many of the last commands are links at one instant.
+    fn links_at_once(&self) -> usize {
+        let instant = self.actions.last().map(|given| given.moment.at);
+        let latest_first = self.actions.mentionable().iter().rev();
+        latest_first
+            .take_while(|given| {
+                Some(given.moment.at) == instant && matches!(given.command, Command::Link(..))
+            })
+            .count()
     }
 
     /// Returns whether the last two commands are repairs of the whole room at one instant, after which no fault is left.

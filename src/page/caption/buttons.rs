@@ -20,7 +20,7 @@ use crate::page::write::action::{BugAction, WriteAction};
 /// The shortest wait for a node's round that is worth skipping.
 const LONG_WAIT: Span = Span::from_secs(6);
 
-/// Dares the visitor to keep the next book from the node that heard this one last. That needs three running nodes.
+/// Dares the visitor to keep the next book from the node that heard this one last. That needs three running nodes that pass news on.
 pub(super) fn dare(facts: &Facts<'_>, audience: &Audience) -> Option<Button> {
     let nodes = &facts.snapshot.nodes;
     let running = || {
@@ -28,7 +28,10 @@ pub(super) fn dare(facts: &Facts<'_>, audience: &Audience) -> Option<Button> {
             .hearers()
             .filter(|(at, _)| nodes[*at].status == Status::Up)
     };
-    if running().count() < 3 || nodes[audience.origin].status != Status::Up {
+    if !facts.run.forwards_news()
+        || running().count() < 3
+        || nodes[audience.origin].status != Status::Up
+    {
         return None;
     }
     let others = running().filter(|(at, _)| *at != audience.origin);
@@ -101,6 +104,16 @@ pub(super) fn for_stop(facts: &Facts<'_>, stop: &Stop) -> Option<Button> {
     Some(remedy(facts, stop.remedy?))
 }
 
+/// Offers the same after a `heal`, without which it would not get the book across a split.
+pub(super) fn for_stop_behind_wall(facts: &Facts<'_>, stop: &Stop) -> Option<Button> {
+    let (label, commands) = label_and_commands(facts, stop.remedy?);
+    let (verb, rest) = label.split_once(' ')?;
+    Some(Button::giving(
+        format!("Heal, and {} {rest}", verb.to_lowercase()),
+        [vec![Command::HEAL], commands].concat(),
+    ))
+}
+
 pub(super) fn for_finding(facts: &Facts<'_>, finding: &Finding) -> Option<Button> {
     Some(remedy(facts, finding.remedy(facts.run)?))
 }
@@ -119,6 +132,11 @@ pub(super) fn for_blockage(facts: &Facts<'_>, blockage: &Blockage) -> Option<But
 
 /// Returns the button for a remedy.
 pub(super) fn remedy(facts: &Facts<'_>, remedy: Remedy) -> Button {
+    let (label, commands) = label_and_commands(facts, remedy);
+    Button::giving(label, commands)
+}
+
+fn label_and_commands(facts: &Facts<'_>, remedy: Remedy) -> (String, Vec<Command>) {
     let who = |node: Option<NodeId>| node.map_or("everyone".to_owned(), |id| facts.name(id));
     let label = match remedy {
         Remedy::Thaw(node) => format!("Thaw {}", who(node)),
@@ -154,5 +172,5 @@ pub(super) fn remedy(facts: &Facts<'_>, remedy: Remedy) -> Button {
         }
         _ => remedy.commands(facts.run),
     };
-    Button::giving(label, commands)
+    (label, commands)
 }

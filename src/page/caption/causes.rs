@@ -3,7 +3,7 @@
 use super::buttons;
 use super::facts::Facts;
 use super::parts::Line;
-use crate::analysis::diagnosis::{Blockage, Cause, Finding, Wording};
+use crate::analysis::diagnosis::{Barrier, Blockage, Cause, Finding, Remedy, Wording};
 use crate::base::english::whole;
 use crate::command::Command;
 use crate::message::{BookId, NodeId};
@@ -17,6 +17,10 @@ pub(super) fn of_stop(facts: &Facts<'_>, stop: &Stop, origin: NodeId) -> Line {
         .findings
         .split_first()
         .expect("BUG: a stop has a finding");
+    if let Some(line) = wall_before_dropped_peers(facts, first) {
+        return line.button(buttons::remedy(facts, Remedy::Remove(Barrier::Cut)));
+    }
+
     let line = match old_belief(facts, first, origin).filter(|_| others.is_empty()) {
         Some(title) => Line::new(format!(
             "{} is frozen, and still believes {title}.",
@@ -40,7 +44,24 @@ pub(super) fn of_stop(facts: &Facts<'_>, stop: &Stop, origin: NodeId) -> Line {
     ) && !facts.snapshot.sides.is_empty();
     let wall = is_behind_wall.then_some("The room is still split.");
     let line = line.also(wall).also(other_causes).also(one_way);
-    line.button(buttons::for_stop(facts, stop))
+    // A node that is down beyond a wall would not hear the book if it woke up.
+    let is_down = matches!(first.cause, Cause::Dead | Cause::Frozen);
+    let cut_off = others
+        .iter()
+        .find(|it| is_down && it.cause == Cause::CutOff(Barrier::Cut));
+    line.button(match cut_off {
+        Some(finding) => buttons::for_finding(facts, finding),
+        None if is_behind_wall => buttons::for_stop_behind_wall(facts, stop),
+        None => buttons::for_stop(facts, stop),
+    })
+}
+
+/// Names the split, if the membership protocol has dropped the peers beyond it. What that has done can be mended only after a heal.
+pub(super) fn wall_before_dropped_peers(facts: &Facts<'_>, finding: &Finding) -> Option<Line> {
+    let has_dropped_peers =
+        facts.run.choice().about_membership().is_about_members() && !finding.cause.blames_fault();
+    (has_dropped_peers && !facts.snapshot.sides.is_empty())
+        .then(|| Line::new("The room is still split, so each side spreads only what it has."))
 }
 
 /// Returns the title that one frozen node still takes for an origin's favourite.
@@ -186,5 +207,5 @@ fn have_sides_parted(run: &Simulation, a: NodeId, b: NodeId) -> bool {
             .position(|side| side.iter().any(|nodes| run.means(nodes, node)))
     };
     let were_apart = side_of(a).zip(side_of(b)).is_some_and(|(a, b)| a != b);
-    were_apart && (membership.keeps_watch || membership.has_partial_views())
+    were_apart && membership.is_about_members()
 }

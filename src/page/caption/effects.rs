@@ -23,6 +23,25 @@ pub(super) fn of_last_fault(facts: &Facts<'_>) -> Option<String> {
     sentence(facts).filter(|_| Impact::of(facts.run, command) != Some(Impact::Repair))
 }
 
+/// Returns what the protocol does to a restarted node, if the last repair is a restart and that is anything special.
+pub(super) fn of_restart(facts: &Facts<'_>) -> Option<&'static str> {
+    let mut commands = facts
+        .run
+        .commands()
+        .iter()
+        .rev()
+        .map(|given| &given.command);
+    let last_repair =
+        commands.find(|command| Impact::of(facts.run, command) == Some(Impact::Repair))?;
+    let is_restart = matches!(last_repair, Command::Restart { .. });
+    running(facts.run.choice(), Layer::Membership)?
+        .guide
+        .effects
+        .as_ref()?
+        .restart
+        .filter(|_| is_restart)
+}
+
 /// Returns the sentence about the last action; `None` if the action says it all, or a protocol's scenario tells its effect.
 fn sentence(facts: &Facts<'_>) -> Option<String> {
     let command = &facts
@@ -52,6 +71,7 @@ fn effect_of(command: &Command, effects: &Effects) -> Option<&'static str> {
         Command::Freeze(_) => Some(effects.pause),
         Command::Partition(_) => Some(effects.split),
         Command::Heal(None) => Some(effects.heal),
+        Command::Restart { .. } => effects.restart,
         Command::Links(LinkSetting::Loss(Some(loss)), _) if *loss != Loss::NONE => {
             Some(effects.loss)
         }

@@ -4,8 +4,8 @@ use super::facts::Facts;
 use super::parts::Headline;
 use crate::analysis::diagnosis::Cause;
 use crate::analysis::news::Audience;
+use crate::analysis::standing::Standing;
 use crate::message::Liveness;
-use crate::page::subject::membership::Standing;
 use crate::runs::showcase::Showcase;
 
 /// The kind of result that a room has come to.
@@ -29,7 +29,9 @@ pub(super) fn of(facts: &Facts<'_>, headline: &Headline) -> Option<Ending> {
             None => facts.prospects.blockage(run).map(|_| Ending::Stuck),
         };
     }
-    if facts.page.showcase.is_some_and(Showcase::is_about_members) {
+    if facts.page.showcase.is_some_and(Showcase::is_about_members)
+        || facts.subject.is_about_members(run)
+    {
         return Standing::of(run).is_settled.then_some(Ending::Settled);
     }
 

@@ -50,6 +50,11 @@ pub(super) fn forecast(facts: &Facts<'_>) -> Option<Headline> {
 /// Returns what will stop the next book. Its remedy is offered only after a repair: a visitor who has just made a fault wants to try it.
 fn obstacle(facts: &Facts<'_>, forecast: &Forecast, change: &Impact) -> Option<Line> {
     match &forecast.fate {
+        Fate::Blocked(finding)
+            if let Some(line) = causes::wall_before_dropped_peers(facts, finding) =>
+        {
+            Some(line)
+        }
         Fate::Blocked(finding) => {
             let line = match finding.cause {
                 Cause::TtlRanOut { ttl: Some(ttl), .. } => {
@@ -78,9 +83,9 @@ fn obstacle(facts: &Facts<'_>, forecast: &Forecast, change: &Impact) -> Option<L
 /// Returns the obstacle that is left if the visitor's last command is a repair that does not bring the room together again.
 pub(super) fn failed_repair(facts: &Facts<'_>) -> Option<Line> {
     let run = facts.run;
-    let command = free_play_command(facts, run.commands().len().checked_sub(1)?)?;
-    Impact::of(run, command)
-        .filter(|change| *change == Impact::Repair && run.tells_favourites())?;
+    if !is_after_repair(facts) || !run.tells_favourites() {
+        return None;
+    }
 
     let Forecast {
         origin,
@@ -98,6 +103,13 @@ pub(super) fn failed_repair(facts: &Facts<'_>) -> Option<Line> {
         ],
         &finding,
     ))
+}
+
+/// Returns whether the last command is a repair that the visitor has made in free play.
+pub(super) fn is_after_repair(facts: &Facts<'_>) -> bool {
+    let last_index = facts.run.commands().len().checked_sub(1);
+    let command = last_index.and_then(|index| free_play_command(facts, index));
+    command.and_then(|command| Impact::of(facts.run, command)) == Some(Impact::Repair)
 }
 
 /// Reminds of the rules that are switched off, and of the faults that the visitor has left in effect while doing something else.
@@ -234,6 +246,7 @@ fn next_book(
         Fate::Arrives { detour: None } => {
             (format!("can still reach {everyone}"), "can get through")
         }
+
         Fate::Unknown => ("can show what that changes".to_owned(), "will show more"),
     };
     [&*long, short].map(|fate| format!("{}'s next book {fate}.", facts.name(forecast.origin)))

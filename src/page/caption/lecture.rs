@@ -3,9 +3,9 @@
 use super::facts::Facts;
 use super::parts::{Headline, Kind, Line};
 use super::{books, causes, showcase};
+use crate::analysis::standing::Standing;
 use crate::base::english::whole;
 use crate::base::text::joined;
-use crate::page::subject::membership::Standing;
 use crate::page::subject::showcase::Progress;
 use crate::protocol::guide::Entry;
 use crate::runs::showcase::Showcase;

@@ -74,7 +74,11 @@ fn replay_of_verdict(facts: &Facts<'_>, given: &TimedCommand) -> Option<Button> 
 
 /// Offers to replay how the first node has lost its connection to a killed peer.
 fn replay_of_lost_peer(facts: &Facts<'_>, entry: Entry, given: &TimedCommand) -> Option<Button> {
-    if !entry.about.is_connected || !matches!(given.command, Command::Kill(_)) {
+    // A node that was dead from the start is dropped without an exchange.
+    if !entry.about.is_connected
+        || !matches!(given.command, Command::Kill(_))
+        || given.moment.at == SimTime::ZERO
+    {
         return None;
     }
     let is_dead = |id: NodeId| {

@@ -114,10 +114,16 @@ pub(super) fn believed_message(facts: &Facts<'_>, _: &Headline) -> Option<Line> 
 }
 
 /// Tells somebody who has come by a shared link what the page is.
-pub(super) fn shared_room(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
+pub(super) fn shared_room(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
     let text = "Someone has shared this simulation of a gossip protocol: each card is one computer. Press Play to go on.";
-    (facts.page.halt == Some(Halt::FirstSight))
+    (facts.page.halt == Some(Halt::FirstSight) && !headline.has_reason())
         .then(|| Line::new(text).style(LineStyle::Introduction("gossip protocol")))
+}
+
+/// Returns the same in brief, as a note, if the second line has to tell why somebody is left out.
+pub(super) fn shared_trouble(facts: &Facts<'_>, headline: &Headline) -> Option<String> {
+    (facts.page.halt == Some(Halt::FirstSight) && headline.has_reason())
+        .then(|| "Someone has shared this simulation of a gossip protocol.".to_owned())
 }
 
 /// Offers a returning visitor the run of the last visit.

@@ -5,13 +5,34 @@ use super::parts::{Headline, Line};
 use crate::analysis::news::Audience;
 use crate::base::time::{SimTime, Span};
 use crate::page::room::rounds::working_round;
+use crate::protocol::Layer;
+use crate::protocol::guide::{Entry, running};
+use crate::runs::trial::{is_telling, never_rests};
 use crate::simulation::{Simulation, Status};
 
 /// Explains why messages still fly after everyone has heard.
 pub(super) fn go_on(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
     let audience = spreading_book(facts, headline)?;
-    let sentence = "Messages still fly, because no node knows that all have heard. Each goes on with its rounds.";
-    (audience.is_complete() && goes_on_talking(facts.run)).then(|| Line::new(sentence))
+    if !audience.is_complete() || !goes_on_talking(facts.run) {
+        return None;
+    }
+    Some(Line::new(match talker(facts.run).and_then(|entry| entry.guide.goes_on) {
+        Some(doing) => format!("Messages still fly: {doing}"),
+        None => "Messages still fly, because no node knows that all have heard. Each goes on with its rounds.".to_owned(),
+    }))
+}
+
+/// Returns the protocol to whose messages the sentence is to point: the chosen one if it has its own, or else the one that talks.
+fn talker(run: &Simulation) -> Option<Entry> {
+    let is_news_over = !never_rests(run) && !is_telling(run);
+    let of_members = running(run.choice(), Layer::Membership)
+        .filter(|entry| is_news_over && entry.guide.goes_on.is_some());
+    let chosen = run
+        .chosen_protocol()
+        .filter(|entry| entry.guide.goes_on.is_some());
+    chosen
+        .or(of_members)
+        .or(running(run.choice(), Layer::Dissemination))
 }
 
 /// Explains why a new book waits. The sentence stays after the book has left, so that the caption changes only once.

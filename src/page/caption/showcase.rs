@@ -1,32 +1,49 @@
 //! Rules for a protocol's own scenario: the protocol's idea, and what its task does.
 
+use super::buttons;
 use super::facts::Facts;
 use super::parts::{Button, Headline, Line, LineStyle, fitting_after};
 use crate::analysis::news::News;
+use crate::analysis::standing::Standing;
 use crate::base::english::counted;
 use crate::command::{Command, Target};
 use crate::page::action::Action;
-use crate::page::subject::membership::Standing;
 use crate::page::subject::showcase::Progress;
 use crate::page::toolbar::action::RunAction;
 use crate::runs::showcase::Showcase;
 use crate::simulation::Simulation;
 
-/// Tells who is connected or right about the others, in the scenario of a membership protocol.
+/// Tells who is connected or right about the others, under a membership protocol that was chosen, or in its scenario.
 pub(super) fn members(facts: &Facts<'_>) -> Option<Headline> {
-    facts
+    let is_shown = facts
         .showcase_progress
         .and(facts.page.showcase)
-        .filter(|showcase| showcase.is_about_members())?;
-    let standing = Standing::of(facts.run).headline;
-    let action = facts
-        .action()
-        .filter(|action| !fitting_after(action, [standing.clone()]).is_empty());
-    let headline = match action {
-        Some(action) => Headline::new(action).progress(standing),
-        None => Headline::new(standing),
+        .is_some_and(Showcase::is_about_members);
+    if !is_shown && !facts.subject.is_about_members(facts.run) {
+        return None;
+    }
+
+    let Standing {
+        headline, brief, ..
+    } = Standing::of(facts.run);
+    // A scenario is there to show the links to the dead, even if its task then has no space.
+    let wordings = if is_shown {
+        vec![headline.clone()]
+    } else {
+        vec![headline.clone(), brief]
     };
-    Some(headline.live())
+    let after_action = facts
+        .action()
+        .map(|action| (fitting_after(&action, wordings), action));
+    let headline = match after_action.filter(|(state, _)| !is_shown || !state.is_empty()) {
+        Some((state, action)) => Headline::new(action).progress(state),
+        None => Headline::new(headline),
+    };
+    Some(
+        headline
+            .button(buttons::new_favourite(facts, None).filter(|_| !is_shown))
+            .live(),
+    )
 }
 
 /// Tells the protocol's idea, and offers the task.

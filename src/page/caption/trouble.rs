@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use super::facts::Facts;
 use super::parts::{Button, Headline, Kind, Line, Pace, fitting_after};
-use super::{books, buttons, causes, faults};
+use super::{books, buttons, causes, faults, recovery};
 use crate::analysis::caption;
 use crate::analysis::diagnosis::{Cause, Finding, Remedy};
 use crate::analysis::joining::Joining;
@@ -95,7 +95,9 @@ fn stranded(facts: &Facts<'_>) -> Option<Finding> {
 
 /// Tells of nodes that know nobody, and offers to introduce them.
 pub(super) fn loners(facts: &Facts<'_>) -> Option<Headline> {
-    let joining = Joining::of(facts.snapshot).filter(|_| has_no_schedule(facts))?;
+    // Damage that has outlasted a repair has its own reason, and a remedy that was tried out.
+    let joining = Joining::of(facts.snapshot)
+        .filter(|_| has_no_schedule(facts) && recovery::lasting(facts).is_none())?;
     let (people, mut joins): (Vec<NodeId>, Vec<Command>) = joining
         .newcomers
         .iter()
@@ -113,8 +115,8 @@ pub(super) fn loners(facts: &Facts<'_>) -> Option<Headline> {
         "Let {who} join through {}",
         facts.name(joining.introducer.id)
     );
-    // In an overlay, a node can also lose all its peers.
-    let yet = if facts.run.choice().about_membership().has_partial_views() {
+    // Under an overlay or a failure detector, a node can also lose all its peers.
+    let yet = if facts.run.choice().about_membership().is_about_members() {
         ""
     } else {
         " yet"
@@ -258,7 +260,8 @@ pub(super) fn remembering(run: &Simulation) -> Option<Button> {
 /// Says why a book is stuck, if the headline does not: it is about something else than books, or it only counts who has heard.
 pub(super) fn stuck_book(facts: &Facts<'_>, headline: &Headline) -> Option<Line> {
     let is_about_other_things = headline.pace == Pace::Live;
-    if !is_about_other_things && headline.has_result() {
+    if !is_about_other_things && headline.has_result() || facts.subject.is_about_members(facts.run)
+    {
         return None;
     }
 

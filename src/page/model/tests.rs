@@ -38,6 +38,7 @@ mod runs;
 mod seating;
 mod side_views;
 mod stage;
+mod stories;
 mod subject;
 mod transcripts;
 mod undo;

@@ -1,4 +1,4 @@
-//! Links that only say that all know all. They are faint lines in a small room, and left out beside a tree or a mesh.
+//! Links that only say that all know all. They are faint lines in a small room, also beside a tree or a mesh.
 
 use crate::analysis::snapshot::LinkMark;
 use crate::page::subject::following::UNFOLLOWED_MAX;
@@ -18,8 +18,8 @@ pub(crate) fn implied_links(run: &Simulation) -> Vec<(usize, usize)> {
         .collect()
 }
 
-/// Returns a test for the links, by index, that are left out: those without a use or a fault, if all nodes are linked and some links
-/// have a use.
+/// Returns a test for the links, by index, that are only faint lines: those without a use or a fault, if all nodes are linked and some
+/// links have a use.
 pub(crate) fn is_implied(nodes: usize, links: usize, marks: &[LinkMark]) -> impl Fn(usize) -> bool {
     let has_implied = 2 * links + nodes == nodes * nodes && marks.iter().any(LinkMark::is_of_use);
     let says_more =

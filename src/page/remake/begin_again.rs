@@ -522,13 +522,8 @@ fn story(run: &Simulation, entry: Entry, fit: &Fit) -> String {
         Wiring::Shortcuts(_) => "in a ring with shortcuts",
     };
     let partner = match entry.layer {
-        // Otherwise the count of messages would make the cheapest way look like the dearest.
-        _ if config.about().rides_along => running(config, Layer::Membership).map(|carrier| {
-            format!(
-                " Books ride on {}'s pings, but are counted as messages.",
-                carrier.guide.title
-            )
-        }),
+        _ if config.about().rides_along => running(config, Layer::Membership)
+            .map(|carrier| format!(" Books ride on {}'s pings.", carrier.guide.title)),
         Layer::Membership => running(config, Layer::Dissemination)
             .map(|partner| format!(" {} carries the books.", partner.guide.title)),
         Layer::Dissemination => running(config, Layer::Membership)

@@ -457,7 +457,7 @@ fn switch(timetable: &mut Timetable, room: &Simulation, rival: Entry) -> Vec<Str
 fn rival_config(ours: &ProtocolConfig, rival: Entry, node_count: usize) -> ProtocolConfig {
     let fitted = fitted_config(rival, node_count);
     let membership = ours.about_membership();
-    let has_real_membership = membership.keeps_watch || membership.has_partial_views();
+    let has_real_membership = membership.is_about_members();
     match rival.layer {
         Layer::Dissemination if rival.about.rides_along && !membership.keeps_watch => fitted,
         Layer::Dissemination

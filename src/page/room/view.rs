@@ -7,8 +7,10 @@ use crate::analysis::highlight::Highlights;
 use crate::analysis::news::News;
 use crate::analysis::question::Verdict;
 use crate::analysis::snapshot::{CutLinks, Snapshot, Status};
+use crate::analysis::standing::Standing;
 use crate::draw::labels::notes::NoteLine;
 use crate::message::NodeId;
+use crate::network::Rate;
 use crate::page::faults::lasting::LastingFault;
 use crate::page::picture::notes::PersonFacts;
 use crate::page::picture::seat_plan::SeatPlan;
@@ -17,7 +19,6 @@ use crate::page::picture::suspicions::Suspicion;
 use crate::page::rules::switches::Rule;
 use crate::page::rules::view::RulesView;
 use crate::page::subject::following::{Choice, Followed};
-use crate::page::subject::membership::Standing;
 use crate::page::things::ThingAction;
 use crate::page::things::person::Features;
 use crate::protocol::guide::Entry;
@@ -47,6 +48,8 @@ pub(crate) struct RoomView {
     pub countdown: Option<String>,
     /// The messages that have carried it, if they are counted.
     pub followed_messages: Option<u64>,
+    /// The recent traffic of the chosen protocol, if its cost is not that of a book.
+    pub protocol_rate: Option<(Entry, Rate)>,
     /// The person from whom the user is to keep it.
     pub outsider: Option<NodeId>,
     /// The subject is a node that is down, or that others doubt.
@@ -109,7 +112,7 @@ impl RoomView {
     /// Returns whether the room is about a membership protocol that talks all the time, so that its partner stays in the background.
     pub(crate) fn is_news_quiet(&self) -> bool {
         self.chosen_protocol
-            .is_some_and(|entry| entry.about.keeps_watch || entry.about.has_partial_views())
+            .is_some_and(|entry| entry.about.is_about_members())
     }
 
     /// Returns the count for the news in the caption: that of an exchange while it lasts.

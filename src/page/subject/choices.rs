@@ -96,6 +96,15 @@ fn subject_after(
     if takes_node_down(command) && run.doubt().is_some() {
         return Some(Choice::Automatic);
     }
+    // Such a room tells of its members, until the visitor turns to a book.
+    if run.is_about_members() && !matches!(command, Command::Book { .. } | Command::Delete(_)) {
+        let changes_members = takes_node_down(command)
+            || matches!(
+                command,
+                Command::New { .. } | Command::NewMany { .. } | Command::Partition(_)
+            );
+        return changes_members.then_some(Choice::Automatic);
+    }
     let has_other_question = !run.tells_favourites() || run.news_question().has_one_answer();
     if has_other_question && before == Choice::Automatic {
         return None;

@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::analysis::news::News;
 use crate::message::NodeId;
-use crate::protocol::settings::{EXPIRE, FORWARD};
+use crate::protocol::settings::EXPIRE;
 use crate::simulation::{Simulation, Status};
 
 /// A dare that the user has accepted.
@@ -58,11 +58,9 @@ impl Dare {
 
 /// Returns the most links that a book can cross.
 fn hops_max(run: &Simulation) -> usize {
-    if !run.choice().about().floods {
-        usize::MAX
-    } else if run.is_switched_off(FORWARD) {
+    if !run.forwards_news() {
         1
-    } else if run.is_switched_off(EXPIRE) {
+    } else if !run.choice().about().floods || run.is_switched_off(EXPIRE) {
         usize::MAX
     } else {
         run.settings().ttl().into()

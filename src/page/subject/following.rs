@@ -216,6 +216,7 @@ impl Follower {
         let is_idle = match self.choice {
             Choice::Automatic => {
                 snapshot.nodes.len() <= UNFOLLOWED_MAX
+                    || run.is_about_members()
                     || run.news_question().has_one_answer()
                     || run
                         .doubt()

@@ -4,6 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use super::forecast::Forecast;
+use super::recovery::{Damage, Outcome, damage};
 use super::shortcuts::{Shortcut, shortcuts};
 use crate::analysis::diagnosis::blame::{BookOf, verified};
 use crate::analysis::diagnosis::joins::{Unformed, stranded};
@@ -110,6 +111,8 @@ pub(crate) struct Prospects {
     of_cluster: RefCell<Option<Dated<Option<Unformed>>>>,
     of_shortcuts: RefCell<Option<Dated<Vec<Shortcut>>>>,
     of_newcomers: RefCell<Option<Dated<Option<Finding>>>>,
+    of_damage: RefCell<Option<Dated<Option<Damage>>>>,
+    of_repair: RefCell<Option<Dated<Option<Outcome>>>>,
 }
 
 /// The nodes that an obstacle keeps from the news of an origin.
@@ -182,6 +185,21 @@ impl Prospects {
             0
         };
         refreshed(&self.of_next_book, run, period << 32 | links, Forecast::of)
+    }
+
+    pub(crate) fn damage(&self, run: &Simulation) -> Option<Damage> {
+        refreshed(&self.of_damage, run, half_rounds(run), damage)
+    }
+
+    /// Returns how the last repair has ended, once that is known.
+    pub(crate) fn outcome(&self, run: &Simulation) -> Option<Outcome> {
+        let state = self.damage(run).map_or(0, |damage| damage as u64 + 1);
+        refreshed(
+            &self.of_repair,
+            run,
+            rehearsal_period(run) << 32 | state,
+            Outcome::of,
+        )
     }
 
     /// Returns the newest node that has not got into the room.

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use super::{Attention, Subject};
 use crate::analysis::exchange::view::ExchangeView;
 use crate::analysis::snapshot::Snapshot;
+use crate::analysis::standing::Standing;
 use crate::base::time::SimTime;
 use crate::command::{Statement, parse, statements};
 use crate::page::action::Travel;
@@ -13,9 +14,9 @@ use crate::page::room::rounds::countdown;
 use crate::page::room::view::RoomView;
 use crate::page::subject::actions::Actions;
 use crate::page::subject::following::Choice;
-use crate::page::subject::membership::Standing;
 use crate::page::subject::showcase::Progress;
 use crate::page::subject::viewpoint::Viewpoint;
+use crate::protocol::{Layer, Question};
 use crate::runs::history::History;
 use crate::runs::scenario::SCENARIOS;
 use crate::runs::session::Session;
@@ -116,6 +117,11 @@ impl Story {
         room.asks_who_is_alive =
             room.is_interactive && !subject.is_about_book() && run.doubt().is_some();
         room.chosen_protocol = run.chosen_protocol();
+        let has_other_subject = run.is_about_members() || run.news_question() != Question::Books;
+        let costly = room.chosen_protocol.filter(|entry| {
+            has_other_subject || entry.layer == Layer::Membership && audience.is_none()
+        });
+        room.protocol_rate = costly.map(|entry| (entry, run.network().rate(entry.layer)));
 
         // In a plan the result comes next, and old arrows would bury it.
         let exchange = subject
@@ -128,9 +134,10 @@ impl Story {
             room.exchange = exchange.map(Rc::new);
         }
 
-        let is_about_members = session.showcase().is_some_and(|showcase| {
-            showcase.is_about_members() && showcase.entry().is_in(run.choice())
-        });
+        let is_about_members = subject.is_about_members(run)
+            || session.showcase().is_some_and(|showcase| {
+                showcase.is_about_members() && showcase.entry().is_in(run.choice())
+            });
         room.standing = is_about_members.then(|| Standing::of(run));
     }
 

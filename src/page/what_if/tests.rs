@@ -806,8 +806,7 @@ fn generated_rooms_answer_all_their_questions_and_stay_the_visitors_own() {
             Room::of(seed)
         };
         let config = room.run.choice();
-        let membership = entries()
-            .find(|it| it.is_in(config) && (it.about.keeps_watch || it.about.has_partial_views()));
+        let membership = entries().find(|it| it.is_in(config) && it.about.is_about_members());
         let premise = Premise::of(
             room.run.recording(),
             &room.run,

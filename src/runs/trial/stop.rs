@@ -53,7 +53,7 @@ fn has_settled(run: &Simulation, rounds: u64) -> bool {
     let membership = run.choice().about_membership();
     if rounds >= ROUNDS_MAX {
         true
-    } else if membership.keeps_watch || membership.has_partial_views() {
+    } else if membership.is_about_members() {
         rounds >= MEMBERSHIP_ROUNDS && (never_rests(run) || !is_telling(run))
     } else if never_rests(run) {
         is_all_right(run)

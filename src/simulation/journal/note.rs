@@ -1,6 +1,6 @@
 //! Notes on the arrivals in a full journal: what the log of a card needs beyond an entry. They are no part of the fingerprint.
 
-use crate::message::{Kind, Packet};
+use crate::message::{Kind, Packet, distinct_books};
 
 /// A note on the arrival of a message.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -34,6 +34,9 @@ pub(crate) struct Outline {
 impl Outline {
     pub(crate) fn of(packet: &Packet) -> Self {
         let (items, count) = match packet {
+            Packet::Rumors(kind, all) if kind.carries_set() => {
+                (Some(Items::Books), distinct_books(all).len())
+            }
             Packet::Rumor(..) | Packet::Rumors(..) | Packet::Custom(..) => {
                 (Some(Items::Books), packet.rumors().len())
             }

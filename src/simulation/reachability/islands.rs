@@ -86,21 +86,33 @@ impl Simulation {
     /// Returns the size of the largest connected component among the up nodes. A link in one direction is enough.
     #[must_use]
     pub fn greatest_part(&self) -> usize {
+        self.parts(|_, _| true).first().map_or(0, Vec::len)
+    }
+
+    /// Returns those components, the largest first, by the links that pass a test.
+    pub(crate) fn parts(&self, counts: impl Fn(NodeId, NodeId) -> bool) -> Vec<Vec<NodeId>> {
         let members = &self.members;
         let up = members.values().map(|member| member.status == Status::Up);
         let mut groups = UnionFind::new(up.collect());
-        for (at, member) in members.values().enumerate() {
-            let peers = self.acquaintances(member).iter();
+        for (at, (id, member)) in members.iter().enumerate() {
+            let peers = self
+                .acquaintances(member)
+                .iter()
+                .filter(|peer| counts(id, **peer));
             for other in peers.filter_map(|peer| members.place(*peer)) {
                 groups.join(at, other);
             }
         }
+
         let islands = groups.islands();
-        let mut sizes = vec![0; islands.count as usize];
-        for island in islands.on.into_iter().flatten() {
-            sizes[island as usize] += 1;
+        let mut parts = vec![Vec::new(); islands.count as usize];
+        for (id, island) in members.ids().iter().zip(islands.on) {
+            if let Some(island) = island {
+                parts[island as usize].push(*id);
+            }
         }
-        sizes.into_iter().max().unwrap_or(0)
+        sort::sort_by_key(&mut parts, |part| Reverse(part.len()));
+        parts
     }
 
     /// Returns the groups among some nodes, by their peers, their contacts and these messages.

@@ -12,6 +12,7 @@ use crate::page::env::{Device, Effect, Env, Location, Visit};
 use crate::page::feedback::echo::Echo;
 use crate::page::keyboard::keys::Focus;
 use crate::page::keyboard::{KeyMeaning, KeyPress};
+use crate::page::model::opening::BeingOpened;
 use crate::page::model::settling::forget_run_left_for_reload;
 use crate::page::model::{Event, Model};
 use crate::runs::job::AnyJob;
@@ -264,7 +265,7 @@ impl Tab {
                 .model
                 .opening
                 .as_ref()
-                .is_some_and(|it| it.is_loading())
+                .is_some_and(BeingOpened::is_loading)
                 && (!session.is_seeking() || session.asks())
             {
                 return;

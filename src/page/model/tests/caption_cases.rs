@@ -132,7 +132,7 @@ fn a_loss_at_a_wall_that_still_stands_is_told_as_past() {
     assert_says(
         &tab,
         &["lost on the way", "still split"],
-        &["cut off", "Heal"],
+        &["cut off", "Heal the network"],
     );
 }
 
@@ -321,10 +321,14 @@ fn a_link_from_the_first_minute_has_the_same_subject_and_greets_a_first_visitor(
     assert_eq!(difference_elsewhere(&mut tab), None);
 
     let guest = guest_of(&tab);
-    assert_says(
-        &guest,
-        &["Someone added", "simulation of a gossip protocol"],
-        &[],
+    assert_says(&guest, &["Someone added", "Several faults"], &[]);
+    assert!(
+        guest
+            .model
+            .caption()
+            .notes
+            .concat()
+            .contains("simulation of a gossip protocol")
     );
     assert!(!guest.query().contains("seen"), "{}", guest.query());
 }

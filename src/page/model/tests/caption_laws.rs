@@ -8,11 +8,14 @@ use rayon::prelude::*;
 use super::browser::{Browser, Tab};
 use super::player::{Move, Player};
 use super::printed;
+use crate::base::time::SimTime;
 use crate::command::{Command, command_of, statements};
+use crate::message::BookId;
 use crate::page::action::Action;
 use crate::page::caption::parts::{HEADLINE_WORDS_MAX, LINE_WORDS_MAX};
 use crate::page::model::Model;
 use crate::page::room::action::RoomAction;
+use crate::protocol::Question;
 use crate::protocol::guide::{Entry, entries};
 use crate::runs::link::Extent;
 use crate::simulation::Simulation;
@@ -23,7 +26,7 @@ const MOVES: usize = 25;
 /// The breaches of the laws in all visits, and the rules that those have reached.
 pub(super) static VISITS: LazyLock<(Vec<String>, BTreeSet<&str>)> = LazyLock::new(|| {
     let visits = Vec::from_iter(
-        entries().flat_map(|protocol| (0..cases(3, 30)).map(move |seed| (protocol, seed))),
+        entries().flat_map(|protocol| (0..cases(4, 40)).map(move |seed| (protocol, seed))),
     );
     let results: Vec<_> = visits
         .into_par_iter()
@@ -46,7 +49,11 @@ fn the_laws_hold_under_every_protocol() {
 }
 
 fn visit(protocol: Entry, seed: u64) -> (Vec<String>, BTreeSet<&'static str>) {
-    let mut player = Player::new(protocol, seed);
+    let mut player = if seed % 4 == 3 {
+        Player::fitted(protocol, seed)
+    } else {
+        Player::new(protocol, seed)
+    };
     let mut breaches = Vec::new();
     let mut rules = BTreeSet::new();
     for number in 0..MOVES {
@@ -76,6 +83,14 @@ fn visit(protocol: Entry, seed: u64) -> (Vec<String>, BTreeSet<&'static str>) {
             (
                 "it blames only a fault whose end helps",
                 blames_rightly(model),
+            ),
+            (
+                "news that it calls stuck is missing somewhere",
+                names_missing_news(model),
+            ),
+            (
+                "a card's count of books agrees with its table and its log",
+                counts_agree(model),
             ),
             ("its button is accepted", is_button_accepted(model)),
             (
@@ -215,6 +230,55 @@ fn blames_rightly(model: &Model) -> bool {
         })
 }
 
+/// Only a set of books is checked: a guess or a script's answer has no origin.
+fn names_missing_news(model: &Model) -> bool {
+    let run = model.session.run();
+    let line = model.caption().second_line;
+    let Some((name, _)) = line
+        .split_once("'s news")
+        .filter(|_| run.news_question() == Question::Value)
+    else {
+        return true;
+    };
+    let ids = run.members().ids();
+    let mut origins = ids
+        .iter()
+        .filter(|id| run.directory().label(**id).eq_ignore_ascii_case(name));
+    origins.any(|origin| ids.iter().any(|node| !run.holds_newest(*node, *origin)))
+}
+
+/// A set that only grows has every book of its node's table, and at least as many as it has sent since its last restart.
+fn counts_agree(model: &Model) -> bool {
+    let count = |words: &str| words.strip_suffix(" books")?.parse::<usize>().ok();
+    let mut cards = model.features.cards.view().contents.contents();
+    let run = model.session.run();
+    // A room that switches while it runs keeps the tables of the protocol before, and begins with empty sets.
+    let has_switched = run.commands().iter().any(|given| {
+        matches!(given.command, Command::Protocol(_)) && given.moment.at > SimTime::ZERO
+    });
+    run.news_question() != Question::Value
+        || has_switched
+        || cards.all(|card| {
+            let Some(in_set) = card.answer.as_ref().and_then(|answer| count(&answer.value)) else {
+                return true;
+            };
+            let titles = card
+                .table
+                .iter()
+                .filter_map(|row| Some(&row.book.as_ref()?.0));
+            let deleted = run.directory().title(BookId::GONE);
+            let in_table = BTreeSet::from_iter(titles.filter(|title| *title != deleted)).len();
+            let since_restart = card
+                .log
+                .iter()
+                .take_while(|line| !line.content.starts_with("restarted"));
+            let mut sent = since_restart
+                .filter(|line| line.is_outgoing)
+                .filter_map(|line| count(&line.content));
+            in_table <= in_set && sent.all(|books| books <= in_set)
+        })
+}
+
 fn is_button_accepted(model: &Model) -> bool {
     match model.caption().button.map(|button| button.action) {
         Some(Action::Room(RoomAction::Try(commands)) | Action::Commands(commands)) => accepts(
@@ -237,7 +301,11 @@ fn accepts(run: &mut Simulation, line: &str) -> bool {
 /// Returns how the headline or the subject differs from a shared link, or after a reload.
 pub(super) fn difference_elsewhere(tab: &mut Tab) -> Option<String> {
     let seen = |model: &Model| {
-        let headline = model.caption().headline().replace("Someone ", "You ");
+        let headline = model
+            .caption()
+            .headline()
+            .replace("Someone ", "You ")
+            .replace("A run from a link.", "Your room.");
         (
             headline,
             model

@@ -299,7 +299,7 @@ fn a_heal_that_does_not_reunite_says_so_and_offers_what_does() {
     assert!(
         story(&tab)
             .second_line
-            .ends_with("whom Ada has declared dead."),
+            .contains("have declared each other dead"),
         "{:?}",
         story(&tab)
     );
@@ -456,7 +456,7 @@ fn a_dead_node_is_not_blamed_for_sides_that_have_given_each_other_up() {
     tab.give("heal");
     let said = format!("{} {}", caption(&tab), story(&tab).second_line);
     assert!(
-        said.contains("no chain of peers") && !said.contains("depend on"),
+        said.contains("have declared each other dead") && !said.contains("depend on"),
         "{said}"
     );
 }

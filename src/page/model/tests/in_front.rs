@@ -550,13 +550,13 @@ fn a_forecast_follows_the_failure_detector_at_once() {
 }
 
 #[test]
-fn sides_that_think_each_other_dead_are_offered_a_link() {
+fn sides_that_think_each_other_dead_are_offered_links() {
     for name in ["heartbeat", "swim"] {
         let mut tab = settled(named(name));
         tab.act(Action::Faults(FaultAction::Split));
         tab.give("run 25s");
         tab.give("book ada Kim; run 5s; heal; run 10s");
-        assert_eq!(offer(&tab).label, "Link Ada and Edsger", "{name}");
+        assert_eq!(offer(&tab).label, "Introduce them again", "{name}");
     }
 }
 
@@ -660,6 +660,6 @@ fn an_overlay_that_has_fallen_apart_is_drawn_so_and_offered_a_book() {
 fn a_room_with_riders_says_how_they_are_counted() {
     for name in ["piggyback", "swim", "memberlist"] {
         let said = settled(named(name)).model.caption().second_line;
-        assert!(said.contains("but are counted as messages."), "{said}");
+        assert!(said.contains("Books ride on"), "{said}");
     }
 }

@@ -49,7 +49,7 @@ fn a_tab_keeps_its_student_and_their_room() {
     second.reload();
     assert_eq!(
         (
-            &*second.model.features.homework.typed_name(),
+            second.model.features.homework.typed_name(),
             second.model.features.lesson.puzzle_room()
         ),
         ("Ann", Some(room))

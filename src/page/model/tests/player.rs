@@ -1,6 +1,7 @@
 //! A visitor who plays at random in the playground, under one protocol.
 
 use super::browser::Tab;
+use super::fits::choose;
 use super::{UNDO, open};
 use crate::base::rng::{Purpose, Seed, Stream};
 use crate::page::action::Action;
@@ -76,6 +77,14 @@ impl Player {
             moves: vec![address.to_owned(), line],
             dice: Stream::new(Seed(seed), Purpose::Name, salt),
         }
+    }
+
+    /// Opens a room, and fits it to a protocol, as the dialog does.
+    pub(super) fn fitted(protocol: Entry, seed: u64) -> Self {
+        let mut player = Self::new(protocol, seed);
+        choose(&mut player.tab, protocol);
+        player.moves.push(format!("use {}", protocol.about.name));
+        player
     }
 
     /// Picks the next move. The room may refuse it.

@@ -16,6 +16,7 @@ use crate::page::first_minute::path;
 use crate::page::homework::wins::is_of_win;
 use crate::page::inspector::action::{DraftAction, InspectorAction};
 use crate::page::lesson::action::LessonAction;
+use crate::page::lesson::puzzle::OpenPuzzle;
 use crate::page::model::Model;
 use crate::page::node_form::action::FormAction;
 use crate::page::route::Route;
@@ -370,7 +371,7 @@ fn check_win(model: &Model, list: &mut Checklist) -> Result<(), Fault> {
         .features
         .lesson
         .puzzle()
-        .and_then(|puzzle| puzzle.solution());
+        .and_then(OpenPuzzle::solution);
     let Some(room) = model
         .features
         .lesson
@@ -478,7 +479,7 @@ impl Sight {
                 .route
                 .homework()
                 .map(|_| model.features.homework.typed_name().to_owned()),
-            moves: puzzle.and_then(|puzzle| puzzle.play_so_far()),
+            moves: puzzle.and_then(OpenPuzzle::play_so_far),
             undo: undo.filter(|_| !model.route.is_guided()),
             code: model
                 .features

@@ -1,0 +1,367 @@
+//! Under a chosen protocol, the page tells that protocol's story and not that of a book.
+
+use super::browser::Tab;
+use super::caption_laws::guest_of;
+use super::fits::{choose, named};
+use super::open;
+use crate::analysis::joining::add_node_command;
+use crate::message::NodeId;
+use crate::page::action::Action;
+use crate::page::faults::action::FaultAction;
+use crate::page::subject::action::FollowAction;
+use crate::page::subject::recovery::damage;
+use crate::page::toolbar::action::RunAction;
+use crate::protocol::guide::entries;
+use crate::test_support::cases;
+
+/// Opens a room of so many people under a protocol, and lets it settle.
+fn room(protocol: &str, people: usize, seed: u64) -> Tab {
+    let mut tab = open("?explore");
+    for _ in 0..seed {
+        tab.act(Action::Runs(RunAction::FreshSeed));
+    }
+    if people > 5 {
+        tab.give(&format!("new {}", people - 5));
+    }
+    choose(&mut tab, named(protocol));
+    tab.give("run 15 rounds");
+    tab
+}
+
+fn split(tab: &mut Tab) {
+    tab.act(Action::Faults(FaultAction::Split));
+}
+
+fn line(tab: &Tab) -> String {
+    tab.model.caption().second_line
+}
+
+fn accept(tab: &mut Tab) {
+    let button = tab.model.caption().button.expect("a button");
+    tab.act(button.action);
+    assert_eq!(tab.model.feedback.echo.refused(), None);
+}
+
+#[test]
+fn a_split_set_names_the_one_whose_update_is_stuck() {
+    for name in ["Edsger", "Barbara", "Leslie"] {
+        let mut tab = room("crdt", 5, 0);
+        split(&mut tab);
+        tab.give(&format!("book {name} Kim"));
+        for _ in 0..4 {
+            tab.give("run 4 rounds");
+            assert_eq!(
+                line(&tab),
+                format!("{name}'s news cannot reach everyone: Ada and Grace are cut off.")
+            );
+        }
+    }
+}
+
+#[test]
+fn a_message_with_a_set_has_as_many_books_as_the_set() {
+    let mut tab = room("crdt", 5, 0);
+    tab.give("book ada Emma; book edsger Kim; delete edsger; run 20 rounds");
+    assert!(tab.model.caption().headline().contains("6 books"));
+
+    let cards = &tab.model.features.cards.view().contents;
+    let counts = Vec::from_iter(cards.contents().filter_map(|card| {
+        card.log
+            .iter()
+            .find(|line| line.content.ends_with(" books"))
+    }));
+    assert!(
+        counts.iter().any(|line| line.content == "6 books"),
+        "{counts:?}"
+    );
+    assert!(
+        counts.iter().all(|line| line.content.as_str() <= "6 books"),
+        "{counts:?}"
+    );
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn after_a_healed_split_the_room_recovers_by_itself_or_by_the_button() {
+    let mut reunited = 0;
+    let mut recovered = 0;
+    for entry in entries().filter(|entry| entry.about.is_about_members()) {
+        for (people, seed) in (0..cases(2, 10)).flat_map(|seed| [(5, seed), (12, seed)]) {
+            let mut tab = room(entry.about.name, people, seed);
+            split(&mut tab);
+            tab.give("run 40 rounds; heal; run 60 rounds");
+            let case = format!("{} among {people}, seed {seed}", entry.about.name);
+
+            if damage(tab.model.session.run()).is_some() {
+                assert_eq!(
+                    tab.model.caption().rules[1],
+                    "recovery::lasting_damage",
+                    "{case}: {}",
+                    line(&tab)
+                );
+                accept(&mut tab);
+                tab.give("run 40 rounds");
+                reunited += 1;
+            }
+            assert_eq!(
+                damage(tab.model.session.run()),
+                None,
+                "{case}: {}",
+                line(&tab)
+            );
+            recovered += usize::from(line(&tab).starts_with("The room has recovered"));
+        }
+    }
+    assert!(
+        reunited > 4 && recovered > reunited,
+        "{reunited}, {recovered}"
+    );
+}
+
+#[test]
+fn no_recovery_is_told_during_a_fault_or_without_one() {
+    let mut tab = room("swim", 5, 0);
+    tab.give("freeze ada; freeze grace; thaw ada");
+    assert!(!line(&tab).contains("recovered"));
+
+    let mut tab = room("hyparview", 5, 0);
+    let mut links = ["grace", "edsger", "barbara", "leslie"].into_iter();
+    assert!(links.any(|other| tab.try_to_give(&format!("link ada {other}")).is_none()));
+    assert!(!line(&tab).contains("recovered"));
+}
+
+#[test]
+fn a_restarted_node_that_stays_dead_has_its_reason_and_no_remedy_that_wears_off() {
+    let mut tab = room("heartbeat", 5, 0);
+    tab.give("run 30 rounds; kill edsger; run 20 rounds; restart edsger");
+    assert_eq!(
+        line(&tab),
+        "The false verdicts stay. A restarted node counts from 1 again, so its heartbeats look old."
+    );
+    assert_eq!(tab.model.caption().button, None);
+
+    // By now Edsger knows nobody, and a join would wear off too.
+    tab.give("book grace Kim; run 12 rounds");
+    assert!(line(&tab).contains("counts from 1 again"), "{}", line(&tab));
+
+    tab.give(
+        "link edsger ada; link edsger grace; link edsger barbara; link edsger leslie; run 2 rounds",
+    );
+    assert_eq!(damage(tab.model.session.run()), None);
+    assert!(!line(&tab).contains("recovered"));
+}
+
+#[test]
+fn a_book_that_stops_in_a_split_cluster_is_offered_the_heal_first() {
+    for protocol in ["swim", "phi", "hyparview"] {
+        let mut tab = room(protocol, 5, 0);
+        split(&mut tab);
+        tab.give("book leslie Kim; run 40 rounds");
+        assert_eq!(
+            tab.model.caption().button.expect(protocol).label,
+            "Heal the network",
+            "{protocol}"
+        );
+    }
+}
+
+#[test]
+fn a_room_about_its_members_tells_of_them_until_the_visitor_gives_a_book() {
+    let mut tab = room("hyparview", 5, 0);
+    for (lines, state) in [
+        ("new 1; run 9 rounds", "All 6 are connected."),
+        ("freeze ada", "The 5 running nodes are connected."),
+        (
+            "thaw ada; isolate ada",
+            "Only cut links hold the room together.",
+        ),
+        ("heal; book grace Kim; run 20 rounds", "Everyone has heard"),
+        ("kill grace", "You killed Grace."),
+    ] {
+        tab.give(lines);
+        let headline = tab.model.caption().headline();
+        assert!(headline.contains(state), "{lines}: {headline}");
+        assert_eq!(tab.model.room.standing.is_some(), !lines.contains("book"));
+    }
+}
+
+#[test]
+fn a_card_names_the_peers_that_it_swaps() {
+    let tab = room("cyclon", 5, 0);
+    let lines = tab
+        .model
+        .features
+        .cards
+        .view()
+        .contents
+        .contents()
+        .flat_map(|card| &card.log);
+    let offers = Vec::from_iter(lines.filter(|line| line.content.starts_with("swap ")));
+    assert!(
+        !offers.is_empty() && offers.iter().all(|line| !line.content.contains("node")),
+        "{offers:?}"
+    );
+}
+
+#[test]
+fn the_partner_is_named_where_it_leaves_a_newcomer_out() {
+    let mut tab = room("heartbeat", 5, 0);
+    tab.act(Action::from(add_node_command(&tab.model.snapshot)));
+    tab.give("run 30s");
+    tab.act(Action::Follow(FollowAction::BookOf(NodeId(8001))));
+    assert!(
+        line(&tab).ends_with("Direct mail does not repeat the news."),
+        "{}",
+        line(&tab)
+    );
+}
+
+#[test]
+fn the_caption_says_what_the_chosen_protocol_goes_on_doing() {
+    for (protocol, doing) in [
+        ("cyclon", "swapping peers"),
+        ("heartbeat", "heartbeats"),
+        ("scuttlebutt", "version numbers"),
+    ] {
+        let mut tab = room(protocol, 5, 0);
+        tab.give("book grace Kim; run 15 rounds");
+        assert!(
+            line(&tab).starts_with("Messages still fly: ") && line(&tab).contains(doing),
+            "{}",
+            line(&tab)
+        );
+    }
+}
+
+#[test]
+fn the_meter_has_the_rate_of_a_protocol_whose_cost_is_not_that_of_a_book() {
+    let rate = |protocol| {
+        let tab = room(protocol, 5, 0);
+        let per_round = tab.model.session.run().round().as_secs_f64();
+        tab.model
+            .room
+            .protocol_rate
+            .map(|(_, rate)| (rate.messages * per_round / 5.0).round())
+    };
+    // For each node and round: an offer and its answer, one set, and a heartbeat to each of the others.
+    assert_eq!(
+        ["cyclon", "crdt", "phi", "fixed", "rumor"].map(rate),
+        [Some(2.0), Some(1.0), Some(4.0), Some(0.0), None]
+    );
+}
+
+#[test]
+fn behind_a_wall_the_remedy_for_a_lost_book_heals_too() {
+    let mut tab = room("gossipsub", 5, 0);
+    split(&mut tab);
+    tab.give("run 20s; book ada Kim; run 40s");
+    accept(&mut tab);
+    tab.give("run 20 rounds");
+    assert!(tab.model.session.run().coverage().is_complete());
+}
+
+#[test]
+fn a_node_that_is_dead_beyond_a_wall_is_not_offered_before_the_heal() {
+    let mut tab = room("scuttlebutt", 5, 0);
+    split(&mut tab);
+    tab.give("book leslie Kim; run 30s; kill ada; run 30s");
+    assert_eq!(
+        tab.model.caption().button.expect("a remedy").label,
+        "Heal the network"
+    );
+}
+
+#[test]
+fn an_average_is_nobodys_news_and_a_restart_brings_a_new_number() {
+    let mut tab = room("averaging", 5, 0);
+    split(&mut tab);
+    tab.act(Action::from(add_node_command(&tab.model.snapshot)));
+    tab.give("run 30s");
+    assert!(
+        line(&tab).contains("cut off") && !line(&tab).contains("news"),
+        "{}",
+        line(&tab)
+    );
+
+    tab.give("heal; kill edsger; run 9s; restart edsger");
+    assert!(line(&tab).contains("newly drawn number"), "{}", line(&tab));
+}
+
+#[test]
+fn where_nobody_passes_news_on_only_its_owner_can_tell_the_outsider() {
+    let mut tab = room("mail", 5, 0);
+    tab.act(Action::Follow(FollowAction::Dare {
+        origin: NodeId(8005),
+        outsider: NodeId(8004),
+    }));
+    tab.give("freeze grace");
+    assert_eq!(line(&tab), "Barbara can still hear it from Leslie.");
+}
+
+fn grown(protocol: &str, newcomers: usize, seed: u64) -> Tab {
+    let mut tab = room(protocol, 5, seed);
+    for _ in 0..newcomers {
+        tab.act(Action::from(add_node_command(&tab.model.snapshot)));
+    }
+    tab.give("run 15 rounds");
+    tab
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn an_overlay_that_has_grown_carries_a_book_to_all_or_says_that_it_is_apart() {
+    for (protocol, seed) in
+        (0..cases(3, 20)).flat_map(|seed| [("cyclon", seed), ("hyparview", seed)])
+    {
+        let mut tab = grown(protocol, 7, seed);
+        if damage(tab.model.session.run()).is_some() {
+            assert!(
+                line(&tab).starts_with("The room stays apart"),
+                "{protocol}, {seed}: {}",
+                line(&tab)
+            );
+        } else if protocol == "cyclon" {
+            tab.give("book leslie Kim; run 30 rounds");
+            assert!(tab.model.session.run().coverage().is_complete(), "{seed}");
+        }
+    }
+}
+
+#[test]
+fn a_room_has_not_recovered_while_two_nodes_have_never_met() {
+    let mut tab = room("phi", 5, 0);
+    tab.give("kill grace; run 20s");
+    tab.act(Action::from(add_node_command(&tab.model.snapshot)));
+    tab.give("run 20s; restart grace; run 60s");
+    assert!(
+        tab.model.caption().headline().contains("do not know yet")
+            && !line(&tab).contains("recovered"),
+        "{}",
+        line(&tab)
+    );
+}
+
+#[test]
+fn a_long_split_stays_the_reason_under_a_detector_that_forgets() {
+    let mut tab = room("memberlist", 5, 0);
+    tab.give("book grace Kim; run 10s");
+    split(&mut tab);
+    tab.give("run 200s");
+    assert!(!line(&tab).contains("repeat"), "{}", line(&tab));
+}
+
+#[test]
+fn a_guest_is_greeted_beside_the_reason_and_the_remedy() {
+    let mut tab = open("?explore");
+    tab.give("run 20s; freeze edsger; book ada Kim; run 20s");
+    let caption = guest_of(&tab).model.caption();
+    assert_eq!(
+        caption.second_line,
+        "Edsger is frozen, and still believes Dune."
+    );
+    assert_eq!(caption.button.expect("a remedy").label, "Thaw Edsger");
+    assert_eq!(
+        caption.notes,
+        ["Someone has shared this simulation of a gossip protocol."]
+    );
+}

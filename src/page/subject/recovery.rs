@@ -1,0 +1,155 @@
+//! What has become of a room after a repair, under a membership protocol that may have dropped running nodes for good.
+
+use std::collections::BTreeSet;
+
+use crate::command::Command;
+use crate::message::{Liveness, NodeId};
+use crate::simulation::{Ran, Simulation, Status};
+
+/// The most rounds and the most [work](Simulation::work) of a rehearsal. It runs between two frames.
+const ROUNDS_MAX: usize = 40;
+const WORK_MAX: u64 = 60_000;
+/// The largest room that is examined. The number of opinions grows with the square of its size.
+const NODES_MAX: usize = 100;
+/// The most joins that are tried from one part.
+const JOINS_MAX: usize = 3;
+/// The most commands behind one button.
+const REMEDY_MAX: usize = 200;
+
+/// What the past faults have left.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Damage {
+    /// Running nodes suspect other running nodes, or have declared them dead.
+    Doubts,
+    /// The same, and some have declared each other dead.
+    MutualVerdicts,
+    /// No link leads from some running nodes to the others.
+    Parts,
+}
+
+/// Returns whether the room's recovery can be judged: its faults are over, and its nodes drop peers.
+pub(crate) fn is_due(run: &Simulation) -> bool {
+    let membership = run.choice().about_membership();
+    let running = run.ids_where(|member| member.status == Status::Up);
+    membership.is_about_members()
+        && run.script().is_none()
+        && run.settings().gossip().is_some()
+        && running.len() > 1
+        && run.members().len() <= NODES_MAX
+        && run.network().links.is_whole()
+        && run.schedules().all().is_empty()
+        && run
+            .members()
+            .values()
+            .all(|member| member.status != Status::Frozen)
+}
+
+pub(crate) fn damage(run: &Simulation) -> Option<Damage> {
+    let running = run.ids_where(|member| member.status == Status::Up);
+    let is_doubted = |node: &NodeId| {
+        run.doubt_about(*node)
+            .witnesses
+            .iter()
+            .any(|it| it.is != Liveness::Alive)
+    };
+    if run.detects_failures() && running.iter().any(is_doubted) {
+        let all = verdicts(run);
+        let is_mutual = all
+            .iter()
+            .any(|&(judge, judged)| all.contains(&(judged, judge)));
+        return Some(if is_mutual {
+            Damage::MutualVerdicts
+        } else {
+            Damage::Doubts
+        });
+    }
+    (run.greatest_part() < running.len()).then_some(Damage::Parts)
+}
+
+/// What a rehearsal has found about a room after a repair.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum Outcome {
+    /// It has no damage, and none comes back.
+    Recovered,
+    /// Its damage does not go away. The commands have ended it in another rehearsal; there are none if nothing did.
+    Damaged(Damage, Vec<Command>),
+}
+
+impl Outcome {
+    /// Returns `None` if the room is still changing, or if the rehearsal cannot tell.
+    pub(super) fn of(run: &Simulation) -> Option<Self> {
+        let end = rehearsed(run.clone())?;
+        let Some(found) = damage(run) else {
+            return damage(&end).is_none().then_some(Self::Recovered);
+        };
+        // Suspicions come and go. Only the same verdict, now and then, is one that stays.
+        let lasts = match found {
+            Damage::Doubts | Damage::MutualVerdicts => {
+                let at_end = verdicts(&end);
+                verdicts(run).iter().any(|pair| at_end.contains(pair))
+            }
+            Damage::Parts => damage(&end) == Some(found),
+        };
+        lasts.then(|| Self::Damaged(found, remedy(run, found).unwrap_or_default()))
+    }
+}
+
+/// Returns the run after the rehearsal's rounds; `None` if those are too much work.
+fn rehearsed(mut copy: Simulation) -> Option<Simulation> {
+    let end = (0..ROUNDS_MAX).fold(copy.now(), |at, _| at + copy.round());
+    (copy.run_until(end, WORK_MAX) == Ran::ToTheEnd).then_some(copy)
+}
+
+/// Returns the pairs of running nodes of which the first has declared the second dead.
+fn verdicts(run: &Simulation) -> BTreeSet<(NodeId, NodeId)> {
+    let mut pairs = BTreeSet::new();
+    for node in run.ids_where(|member| member.status == Status::Up) {
+        let witnesses = run.doubt_about(node).witnesses.into_iter();
+        let convinced = witnesses.filter(|witness| witness.is == Liveness::Dead);
+        pairs.extend(convinced.map(|witness| (witness.node, node)));
+    }
+    pairs
+}
+
+/// Returns the commands that bring together those who have lost each other, if they end the damage on a copy of the run.
+fn remedy(run: &Simulation, found: Damage) -> Option<Vec<Command>> {
+    let name = |node| run.directory().by_name(node);
+    let attempts: Vec<Vec<Command>> = match found {
+        Damage::Doubts | Damage::MutualVerdicts => {
+            let pairs =
+                BTreeSet::from_iter(verdicts(run).into_iter().map(|(a, b)| (a.min(b), a.max(b))));
+            vec![
+                pairs
+                    .into_iter()
+                    .map(|(a, b)| Command::Link(name(a), name(b)))
+                    .collect(),
+            ]
+        }
+        // A node with a full view may drop a new peer again, so that one join is not always enough.
+        Damage::Parts => (1..=JOINS_MAX).map(|count| joins(run, count)).collect(),
+    };
+    attempts
+        .into_iter()
+        .find(|commands| commands.len() <= REMEDY_MAX && ends_damage(run, commands))
+}
+
+/// Lets up to so many nodes of each smaller part join the largest. Unlike a link by hand, a join keeps to the size of a view.
+fn joins(run: &Simulation, count: usize) -> Vec<Command> {
+    let name = |node: &NodeId| run.directory().by_name(*node);
+    let parts = run.parts(|_, _| true);
+    let pairs = parts[1..]
+        .iter()
+        .flat_map(|part| part.iter().zip(&parts[0]).take(count));
+    pairs
+        .map(|(node, introducer)| Command::Join {
+            node: name(node),
+            introducer: name(introducer),
+        })
+        .collect()
+}
+
+fn ends_damage(run: &Simulation, commands: &[Command]) -> bool {
+    let mut copy = run.clone();
+    commands.iter().all(|command| copy.apply(command).is_ok())
+        && rehearsed(copy).is_some_and(|end| damage(&end).is_none())
+}
