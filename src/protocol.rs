@@ -333,6 +333,11 @@ pub(crate) trait Protocol: Clone + fmt::Debug + Default {
         None
     }
 
+    /// Returns whether the last packet that it has read changed its data, even if the table of books had nothing to learn.
+    fn has_merged(&self) -> bool {
+        false
+    }
+
     /// Returns a word for the role of a peer, if the protocol distinguishes roles.
     fn role(&self, _peer: NodeId) -> Option<&'static str> {
         None
@@ -592,6 +597,11 @@ macro_rules! protocols {
                 /// Returns all records that it keeps of each origin, if it keeps more than the newest favourite.
                 pub(crate) fn records(&self) -> Option<&Records> {
                     match self { $(Self::$name(state) => state.records()),+ }
+                }
+
+                /// Returns whether the last packet that it has read changed its data.
+                pub(crate) fn has_merged(&self) -> bool {
+                    match self { $(Self::$name(state) => state.has_merged()),+ }
                 }
 
                 /// Returns a word for the role of a peer, if the protocol distinguishes roles.

@@ -72,6 +72,8 @@ pub(crate) struct State {
     others: Vec<Replica>,
     /// The cached contents of its messages with *state*, until something changes.
     state: Option<[Rc<[Message]>; 2]>,
+    /// Whether an event was added or removed since the beginning of the last merge.
+    has_changed: bool,
 }
 
 /// The events in the order in which a replica learned of them or of their removal, numbered from 1. Obsolete entries are dropped
@@ -235,6 +237,7 @@ impl Protocol for State {
             "merges the update"
         };
         cx.rule(rule::MERGE, does);
+        self.has_changed = false;
         for message in packet.rumors() {
             if let Verdict::Forged { .. } = cx.learn(message) {
                 // The node's new version is news again.
@@ -260,6 +263,10 @@ impl Protocol for State {
 
     fn records(&self) -> Option<&Records> {
         Some(&self.events)
+    }
+
+    fn has_merged(&self) -> bool {
+        self.has_changed
     }
 
     fn answer(&self) -> Option<Answer> {
@@ -531,6 +538,7 @@ impl State {
     /// Appends an event or its removal to the log.
     fn record_change(&mut self, event: Dot, is_removed: bool, cx: &Context<'_>) {
         self.state = None;
+        self.has_changed = true;
         if cx.word(REPLICATION) != BY_DELTA {
             return;
         }

@@ -280,7 +280,10 @@ fn is_change(kind: &EventKind, note: Option<Note>) -> bool {
             matches!(verdict, Verdict::New { .. } | Verdict::Forged { .. })
         }
         EventKind::Introduced { learned, .. } => !learned.is_empty(),
-        EventKind::Read(..) => matches!(note, Some(Note::Guess(_) | Note::Objection(_))),
+        EventKind::Read(..) => matches!(
+            note,
+            Some(Note::Guess(_) | Note::Objection(_) | Note::Merged(_))
+        ),
         EventKind::Gossiped { .. } => false,
         _ => kind.transit().is_none(),
     }

@@ -222,6 +222,12 @@ pub(crate) fn outcome_of_entry(
         (EventKind::Read(..), Some(Note::Objection(_))) => {
             return ("objects".to_owned(), Tone::New);
         }
+        (EventKind::Read(..), Some(Note::Merged(size))) => {
+            return (
+                size.map_or("merged".to_owned(), |books| format!("now {books}")),
+                Tone::New,
+            );
+        }
         (EventKind::Read(_, packet), _) if packet.rumors().is_empty() => "",
         (EventKind::Read(..), _) => NO_NEWS,
         _ => &wording.effect,

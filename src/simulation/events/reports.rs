@@ -5,7 +5,7 @@ use std::rc::Rc;
 use crate::message::{Liveness, Message, NodeId, Packet};
 use crate::network::Flight;
 use crate::node::{Forwarding, Report, Verdict};
-use crate::protocol::{Layer, Mark, Reason};
+use crate::protocol::{Answer, Layer, Mark, Reason};
 use crate::simulation::fingerprint::fingerprint_heard;
 use crate::simulation::journal::note::{Note, Outline};
 use crate::simulation::journal::{EventKind, Transit};
@@ -149,24 +149,37 @@ impl Simulation {
         };
 
         let needs_note = !self.journal.is_brief() && event_kind.arrival().is_some();
+        let is_no_news = matches!(event_kind, EventKind::Read(..));
         self.log(id, event_kind);
         if needs_note {
-            self.annotate_arrival(arrived_flight(cause));
+            self.annotate_arrival(arrived_flight(cause), is_no_news);
         }
     }
 
     /// Adds a note for the cards' logs to the arrival that was just logged: the receiver's new guess after a `Mass` packet, its
-    /// objection, or else an outline of the packet.
-    fn annotate_arrival(&mut self, flight: &Flight) {
+    /// objection, a merge that `is_no_news` to its table, or else an outline of the packet.
+    fn annotate_arrival(&mut self, flight: &Flight, is_no_news: bool) {
         let note = match flight.packet {
             Packet::Mass(..) => self
                 .answer(flight.to)
                 .and_then(|answer| Some(Note::Guess(answer.number()? as f32))),
+            Packet::Rumors(..) if is_no_news && let Some(merge) = self.merge(flight.to) => {
+                Some(merge)
+            }
             ref packet => self
                 .objection(flight)
                 .or(Some(Note::Packet(Outline::of(packet)))),
         };
         self.journal.annotate(note);
+    }
+
+    /// Returns a note if the packet that a node has just read changed its replica.
+    fn merge(&self, id: NodeId) -> Option<Note> {
+        let has_merged = self.members.get(id)?.node.dissemination().has_merged();
+        has_merged.then(|| match self.answer(id) {
+            Some(Answer::Books(books)) => Note::Merged(u32::try_from(books.len()).ok()),
+            _ => Note::Merged(None),
+        })
     }
 
     /// Returns a note if a packet is the first to have raised its receiver's incarnation to what it is now.

@@ -11,6 +11,8 @@ pub(crate) enum Note {
     Guess(f32),
     /// The packet has accused the receiver, which has objected with this incarnation.
     Objection(u32),
+    /// The packet has changed the receiver's replica, but not its table. A set then has this many books.
+    Merged(Option<u32>),
 }
 
 /// What the items of a packet are.

@@ -204,6 +204,26 @@ fn a_card_names_the_peers_that_it_swaps() {
 }
 
 #[test]
+fn a_merge_says_what_it_brought_even_if_the_table_knew_it_all() {
+    let mut tab = open("?explore");
+    tab.give("run 20s; protocol crdt over everyone; run 10 rounds");
+    let cards = &tab.model.features.cards.view().contents;
+    for card in cards.contents() {
+        let mut merges = card
+            .log
+            .iter()
+            .filter(|line| line.outcome.starts_with("now "));
+        assert_eq!(
+            merges.next().map(|line| &*line.outcome),
+            Some("now 5"),
+            "{:?}",
+            card.log
+        );
+        assert!(merges.all(|line| line.outcome != "now 5"), "{:?}", card.log);
+    }
+}
+
+#[test]
 fn the_partner_is_named_where_it_leaves_a_newcomer_out() {
     let mut tab = room("heartbeat", 5, 0);
     tab.act(Action::from(add_node_command(&tab.model.snapshot)));
