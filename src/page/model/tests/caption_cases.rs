@@ -280,7 +280,11 @@ fn sides_that_have_dropped_each_other_do_not_depend_on_the_dead() {
         let tab = in_ring(&[&switch, split, "book ada Holes", "run 120s"]);
         assert_says(
             &tab,
-            &["The two sides have dropped their links to each other"],
+            &[if membership == "heartbeat" {
+                "The false verdicts stay"
+            } else {
+                "The room stays apart"
+            }],
             &["depend", "Restart"],
         );
     }

@@ -6,6 +6,7 @@ use super::fits::{choose, click, named};
 use super::{Tab, UNDO, caption, open};
 use crate::analysis::joining::add_node_command;
 use crate::base::time::SimTime;
+use crate::message::NodeId;
 use crate::page::action::{Action, StageAction, View};
 use crate::page::caption::Button;
 use crate::page::cards::contents::CardView;
@@ -635,13 +636,14 @@ fn the_caption_names_every_option_that_is_changed() {
 }
 
 #[test]
-fn an_overlay_that_has_fallen_apart_is_drawn_so_and_offered_a_book() {
+fn an_overlay_that_has_fallen_apart_is_drawn_so_and_offered_no_kill() {
     let mut tab = settled(named("hyparview"));
     click(&mut tab, "book barbara Kim");
     tab.give("run 10s");
     tab.act(Action::Faults(FaultAction::Split));
     tab.give("run 16s");
     click(&mut tab, "heal");
+    tab.act(Action::Follow(FollowAction::BookOf(NodeId(8004))));
 
     let run = tab.model.session.run();
     let ids = run.members().ids();
@@ -657,7 +659,7 @@ fn an_overlay_that_has_fallen_apart_is_drawn_so_and_offered_a_book() {
 }
 
 #[test]
-fn a_room_with_riders_says_how_they_are_counted() {
+fn a_room_with_riders_says_what_carries_them() {
     for name in ["piggyback", "swim", "memberlist"] {
         let said = settled(named(name)).model.caption().second_line;
         assert!(said.contains("Books ride on"), "{said}");

@@ -187,18 +187,23 @@ fn a_room_about_its_members_tells_of_them_until_the_visitor_gives_a_book() {
 
 #[test]
 fn a_card_names_the_peers_that_it_swaps() {
-    let tab = room("cyclon", 5, 0);
-    let lines = tab
-        .model
-        .features
-        .cards
-        .view()
-        .contents
-        .contents()
-        .flat_map(|card| &card.log);
-    let offers = Vec::from_iter(lines.filter(|line| line.content.starts_with("swap ")));
+    let mut tab = room("cyclon", 5, 0);
+    let mut offers = Vec::new();
+    for _ in 0..10 {
+        tab.give("run 200ms");
+        let lines = tab
+            .model
+            .features
+            .cards
+            .view()
+            .contents
+            .contents()
+            .flat_map(|card| &card.log);
+        offers
+            .extend(lines.filter_map(|line| line.content.strip_prefix("swap ").map(str::to_owned)));
+    }
     assert!(
-        !offers.is_empty() && offers.iter().all(|line| !line.content.contains("node")),
+        !offers.is_empty() && offers.iter().all(|names| names.contains(", ")),
         "{offers:?}"
     );
 }
