@@ -6,10 +6,7 @@ use yew::prelude::*;
 
 use crate::analysis::snapshot::{Snapshot, bytes};
 use crate::base::english::{grouped, percent};
-use crate::network::Rate;
-use crate::page::room::view::{HeardCount, RoomView};
-use crate::protocol::Layer;
-use crate::protocol::guide::Entry;
+use crate::page::room::view::{HeardCount, ProtocolRate, RoomView};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct MeterProps {
@@ -52,8 +49,8 @@ pub(crate) fn SpreadMeter(props: &MeterProps) -> Html {
 pub(crate) fn MessageMeter(props: &MeterProps) -> Html {
     let room = &props.room;
     let summary = &props.snapshot.summary;
-    if let Some((entry, rate)) = room.protocol_rate {
-        return rate_meter(entry, rate, summary.sent);
+    if let Some(rate) = room.protocol_rate {
+        return rate_meter(rate, summary.sent);
     }
     let book = room
         .followed_news
@@ -92,14 +89,14 @@ pub(crate) fn MessageMeter(props: &MeterProps) -> Html {
     }
 }
 
-fn rate_meter(entry: Entry, rate: Rate, sent: u64) -> Html {
+fn rate_meter(rate: ProtocolRate, sent: u64) -> Html {
     let title = format!(
         "The messages of {} alone, over the last 10 to 20 s. They have {} bytes a second, without headers. The room has sent {} in all",
-        entry.guide.title,
+        rate.title,
         grouped(rate.bytes.round() as u64),
         grouped(sent)
     );
-    let unit = if entry.layer == Layer::Membership {
+    let unit = if rate.is_of_membership {
         " own messages/s"
     } else {
         " messages/s"
@@ -113,7 +110,7 @@ fn rate_meter(entry: Entry, rate: Rate, sent: u64) -> Html {
     html! {
         <>
             <span class="sent-so-far" title={title.clone()}><strong>{ figure }</strong>{ unit }</span>
-            if entry.layer == Layer::Dissemination { <span {title}>{ bytes(rate.bytes.round() as u64) }{ "/s" }</span> }
+            if !rate.is_of_membership { <span {title}>{ bytes(rate.bytes.round() as u64) }{ "/s" }</span> }
         </>
     }
 }

@@ -10,7 +10,6 @@ use crate::analysis::snapshot::{CutLinks, Snapshot, Status};
 use crate::analysis::standing::Standing;
 use crate::draw::labels::notes::NoteLine;
 use crate::message::NodeId;
-use crate::network::Rate;
 use crate::page::faults::lasting::LastingFault;
 use crate::page::picture::notes::PersonFacts;
 use crate::page::picture::seat_plan::SeatPlan;
@@ -49,7 +48,7 @@ pub(crate) struct RoomView {
     /// The messages that have carried it, if they are counted.
     pub followed_messages: Option<u64>,
     /// The recent traffic of the chosen protocol, if its cost is not that of a book.
-    pub protocol_rate: Option<(Entry, Rate)>,
+    pub protocol_rate: Option<ProtocolRate>,
     /// The person from whom the user is to keep it.
     pub outsider: Option<NodeId>,
     /// The subject is a node that is down, or that others doubt.
@@ -89,6 +88,15 @@ pub(crate) struct RoomView {
 
     /// The verdict on each node's answer; empty unless the answers are single values.
     pub verdicts: Rc<Vec<Option<Verdict>>>,
+}
+
+/// The messages and bytes that one protocol has lately sent a second.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(crate) struct ProtocolRate {
+    pub title: &'static str,
+    pub is_of_membership: bool,
+    pub messages: f64,
+    pub bytes: f64,
 }
 
 /// The meter's count of the nodes that are not dead, and of those among them that have heard of a book.

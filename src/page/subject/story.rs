@@ -11,7 +11,7 @@ use crate::command::{Statement, parse, statements};
 use crate::page::action::Travel;
 use crate::page::first_minute::path::{Path, Step};
 use crate::page::room::rounds::countdown;
-use crate::page::room::view::RoomView;
+use crate::page::room::view::{ProtocolRate, RoomView};
 use crate::page::subject::actions::Actions;
 use crate::page::subject::following::Choice;
 use crate::page::subject::showcase::Progress;
@@ -121,7 +121,15 @@ impl Story {
         let costly = room.chosen_protocol.filter(|entry| {
             has_other_subject || entry.layer == Layer::Membership && audience.is_none()
         });
-        room.protocol_rate = costly.map(|entry| (entry, run.network().rate(entry.layer)));
+        room.protocol_rate = costly.map(|entry| {
+            let rate = run.network().rate(entry.layer);
+            ProtocolRate {
+                title: entry.guide.title,
+                is_of_membership: entry.layer == Layer::Membership,
+                messages: rate.messages,
+                bytes: rate.bytes,
+            }
+        });
 
         // In a plan the result comes next, and old arrows would bury it.
         let exchange = subject

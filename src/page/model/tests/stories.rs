@@ -266,7 +266,7 @@ fn the_meter_has_the_rate_of_a_protocol_whose_cost_is_not_that_of_a_book() {
         tab.model
             .room
             .protocol_rate
-            .map(|(_, rate)| (rate.messages * per_round / 5.0).round())
+            .map(|rate| (rate.messages * per_round / 5.0).round())
     };
     // For each node and round: an offer and its answer, one set, and a heartbeat to each of the others.
     assert_eq!(
