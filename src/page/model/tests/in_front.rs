@@ -643,6 +643,7 @@ fn an_overlay_that_has_fallen_apart_is_drawn_so_and_offered_no_kill() {
     tab.act(Action::Faults(FaultAction::Split));
     tab.give("run 16s");
     click(&mut tab, "heal");
+    assert!(!offer(&tab).label.starts_with("Kill"));
     tab.act(Action::Follow(FollowAction::BookOf(NodeId(8004))));
 
     let run = tab.model.session.run();
@@ -655,7 +656,6 @@ fn an_overlay_that_has_fallen_apart_is_drawn_so_and_offered_no_kill() {
             .iter()
             .all(|&(from, to)| run.can_tell(ids[from], ids[to]))
     );
-    assert!(!offer(&tab).label.starts_with("Kill"));
 }
 
 #[test]
