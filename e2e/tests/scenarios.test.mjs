@@ -18,6 +18,8 @@ test("scenarios: all are offered, and two have the fingerprints of tests/fingerp
     const text = read(`scenarios/${name}.txt`);
     await scenario(page, titleOf(text));
     for (const line of text.split("\n").filter((line) => line.startsWith("run "))) {
+      // A file passes over a wait that is over already, but the command bar refuses it.
+      if (line === "run until converged" && (await page.locator(".share").textContent()) === "100%") continue;
       await must(page, line);
       await becomes(() => isPlaying(page), false);
     }
