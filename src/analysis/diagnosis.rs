@@ -6,7 +6,8 @@
 //! `diagnosis/questions.rs` finds the obstacles that keep a room from the right answer. Where a path is open and a script still fails,
 //! `diagnosis/scripts.rs` looks for the cause in the log.
 //!
-//! `diagnosis/blame.rs` tries out on copies of the run whether the end of a blamed fault would help. The page asks for that.
+//! `diagnosis/blame.rs` tries out on copies of the run whether the end of a blamed fault would help, and `diagnosis/cure.rs` what else
+//! it takes. The page asks for both.
 //!
 //! `diagnosis/words.rs` has one sentence for each cause, so the caption, *Why not?*, the terminal, the grader and the search for bugs all
 //! describe a cause in the same words.
@@ -22,14 +23,17 @@ use crate::simulation::question::WrongAnswer;
 use crate::simulation::{NodeEntry, PendingJoin, Simulation, Status};
 
 pub(crate) use crate::simulation::Barrier;
+pub(crate) use cure::Cure;
 pub(crate) use questions::{Blockage, blockage, verified_blockage};
 pub(crate) use remedy::Remedy;
 pub(crate) use scripts::DeadEnd;
+pub(crate) use trials::Awaited;
 pub(crate) use words::Wording;
 
 mod answers;
 pub(crate) mod blame;
 mod blocks;
+mod cure;
 mod false_rows;
 pub(crate) mod goals;
 pub(crate) mod joins;
@@ -37,6 +41,7 @@ mod questions;
 mod remedy;
 mod rumors;
 mod scripts;
+mod trials;
 mod words;
 
 /// The rounds after which silence counts as evidence.

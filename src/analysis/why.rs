@@ -3,8 +3,8 @@
 //! The cause of a lack is that of the diagnosis. Chain and chances come from the journal,
 //! so they agree with the log and cover the same time.
 
-use crate::analysis::diagnosis::blame::{BookOf, briefly_verified};
-use crate::analysis::diagnosis::{Cause as Reason, Finding, Lack, Wording, diagnose};
+use crate::analysis::diagnosis::blame::briefly_verified;
+use crate::analysis::diagnosis::{Awaited, Cause as Reason, Finding, Lack, Wording, diagnose};
 use crate::analysis::narration::Narrator;
 use crate::base::english::{counted, listed, whole};
 use crate::base::sort;
@@ -557,7 +557,7 @@ fn finding_for(run: &Simulation, node: NodeId, origin: NodeId) -> Option<Finding
     }
 
     // An answer shows its evidence, so it can name an obstacle that could not be tried out.
-    let verified = briefly_verified(run, diagnosis, &BookOf(origin));
+    let verified = briefly_verified(run, diagnosis, &Awaited::BookOf(origin));
     let tried = verified
         .of(node)
         .filter(|finding| finding.cause != Reason::Untried);

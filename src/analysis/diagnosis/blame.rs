@@ -3,71 +3,15 @@
 //! A diagnosis names the first obstacle on the best way. But a second obstacle may stand behind it, or the protocol may have given up
 //! meanwhile. Then the end of that fault would not help.
 
-use super::{Barrier, Cause, Diagnosis, Finding, Lack, Outlook, Remedy, diagnose};
+use super::trials::{Trials, WORK_MAX};
+use super::{Awaited, Barrier, Cause, Diagnosis, Finding, Outlook, Remedy};
 use crate::base::sort;
-use crate::command::{Command, NodeRef, Target};
+use crate::command::Command;
 use crate::message::NodeId;
-use crate::simulation::{Ran, Simulation, Status};
+use crate::simulation::{Simulation, Status};
 
-/// The most [work](Simulation::work) of all copies together. They run between two frames.
-const WORK_MAX: u64 = 200_000;
-/// The same for an answer that is renewed with every event of the run.
+/// The most [work](Simulation::work) of all copies for an answer that is renewed with every event of the run.
 const BRIEF_WORK_MAX: u64 = 20_000;
-/// The rounds for which a copy is watched. Some protocols call a lost member only every 30 rounds.
-const ROUNDS_MAX: u64 = 60;
-/// The rounds after which a copy is diagnosed again, so that a hopeless one ends early.
-const ROUNDS_PER_DIAGNOSIS: u64 = 4;
-
-/// What some nodes are waiting for.
-pub(crate) trait Awaited {
-    /// Gives a copy of the run the command that sends the awaited news. Most news is under way already, and needs none.
-    fn start(&self, _: &mut Simulation) {}
-
-    /// Returns whether a node has got it.
-    fn has_come(&self, run: &Simulation, node: NodeId) -> bool;
-
-    /// Returns why nodes still lack it, if a diagnosis can tell.
-    fn diagnosis(&self, _: &Simulation) -> Diagnosis {
-        Diagnosis::default()
-    }
-}
-
-/// The newest favourite of a node.
-pub(crate) struct BookOf(pub NodeId);
-
-impl Awaited for BookOf {
-    fn has_come(&self, run: &Simulation, node: NodeId) -> bool {
-        run.holds_newest(node, self.0)
-    }
-
-    fn diagnosis(&self, run: &Simulation) -> Diagnosis {
-        diagnose(run, Lack::Rumor(self.0))
-    }
-}
-
-/// The favourite that a node has not picked yet.
-pub(crate) struct NextBookOf(pub NodeId);
-
-impl Awaited for NextBookOf {
-    fn start(&self, copy: &mut Simulation) {
-        if let Some(port) = self.0.port() {
-            let target = Target::Node(NodeRef::Port(port));
-            // Only a node that does not run would refuse it, and then nothing spreads.
-            let _ = copy.apply(&Command::Book {
-                target,
-                title: "Rehearsal".to_owned(),
-            });
-        }
-    }
-
-    fn has_come(&self, run: &Simulation, node: NodeId) -> bool {
-        BookOf(self.0).has_come(run, node)
-    }
-
-    fn diagnosis(&self, run: &Simulation) -> Diagnosis {
-        BookOf(self.0).diagnosis(run)
-    }
-}
 
 impl Cause {
     /// Returns whether it says that a present fault stands between the news and a running node.
@@ -84,7 +28,7 @@ impl Cause {
 }
 
 /// Returns a diagnosis in which a fault is blamed only if its end helps.
-pub(crate) fn verified(run: &Simulation, diagnosis: Diagnosis, awaited: &dyn Awaited) -> Diagnosis {
+pub(crate) fn verified(run: &Simulation, diagnosis: Diagnosis, awaited: &Awaited) -> Diagnosis {
     verified_within(WORK_MAX, run, diagnosis, awaited)
 }
 
@@ -92,7 +36,7 @@ pub(crate) fn verified(run: &Simulation, diagnosis: Diagnosis, awaited: &dyn Awa
 pub(crate) fn briefly_verified(
     run: &Simulation,
     diagnosis: Diagnosis,
-    awaited: &dyn Awaited,
+    awaited: &Awaited,
 ) -> Diagnosis {
     verified_within(BRIEF_WORK_MAX, run, diagnosis, awaited)
 }
@@ -101,13 +45,9 @@ fn verified_within(
     work: u64,
     run: &Simulation,
     diagnosis: Diagnosis,
-    awaited: &dyn Awaited,
+    awaited: &Awaited,
 ) -> Diagnosis {
-    let mut trials = Trials {
-        run,
-        awaited,
-        work_left: work,
-    };
+    let mut trials = Trials::new(run, awaited, work);
     let (blaming, others): (Vec<Finding>, _) = diagnosis
         .findings
         .into_iter()
@@ -182,21 +122,6 @@ pub(super) fn faults(run: &Simulation) -> Vec<(Cause, Remedy)> {
     )
 }
 
-/// The copies of one run, with their common budget.
-struct Trials<'a> {
-    run: &'a Simulation,
-    awaited: &'a dyn Awaited,
-    work_left: u64,
-}
-
-/// What the end of a fault has done for some nodes.
-struct Outcome {
-    helped: Vec<NodeId>,
-    left: Vec<NodeId>,
-    /// The last diagnosis of the copy.
-    diagnosis: Diagnosis,
-}
-
 impl Trials<'_> {
     /// Returns the true causes of a finding that blames a fault, each with the nodes that it explains.
     fn causes_of(&mut self, finding: &Finding) -> Vec<(Cause, Vec<NodeId>)> {
@@ -214,7 +139,9 @@ impl Trials<'_> {
         let mut left = finding.nodes.clone();
         let mut tried = Vec::new();
         for (cause, remedy) in candidates {
-            let Some(outcome) = self.try_out(remedy, &left) else {
+            // A schedule would bring its fault back.
+            let commands = [vec![Command::CALM], remedy.commands(self.run)].concat();
+            let Some(outcome) = self.try_out(&commands, &left) else {
                 causes.push((Cause::Untried, left));
                 return causes;
             };
@@ -261,59 +188,5 @@ impl Trials<'_> {
             cause if cause.is_obstacle() && !cause.blames_fault() => cause.clone(),
             _ => Cause::TooLate,
         }
-    }
-
-    /// Gives a remedy to a copy of the run, and watches some nodes; `None` if the budget runs out before it has helped any.
-    fn try_out(&mut self, remedy: Remedy, nodes: &[NodeId]) -> Option<Outcome> {
-        // A copy costs about as much as one event for each node.
-        self.work_left = self
-            .work_left
-            .checked_sub(self.run.members().len() as u64)?;
-        let mut copy = self.run.clone();
-        // A schedule would bring its fault back. A command that the copy refuses has nothing to end.
-        for command in [vec![Command::CALM], remedy.commands(self.run)].concat() {
-            let _ = copy.apply(&command);
-        }
-        self.awaited.start(&mut copy);
-
-        let mut diagnosis = Diagnosis::default();
-        let mut left = nodes.to_vec();
-        for round in 1..=ROUNDS_MAX {
-            let work_before = copy.work();
-            let ran = copy.run_until(copy.now() + copy.round(), self.work_left);
-            self.work_left = self.work_left.saturating_sub(copy.work() - work_before);
-            left.retain(|node| !self.awaited.has_come(&copy, *node));
-            if ran != Ran::ToTheEnd {
-                // In a large room, the first node that it helps has to stand for the others.
-                let has_helped = left.len() < nodes.len();
-                return has_helped.then(|| Outcome {
-                    helped: nodes.to_vec(),
-                    left: Vec::new(),
-                    diagnosis,
-                });
-            }
-            if left.is_empty() {
-                break;
-            }
-
-            if round % ROUNDS_PER_DIAGNOSIS == 0 {
-                diagnosis = self.awaited.diagnosis(&copy);
-                let is_hopeless = |node: &NodeId| {
-                    diagnosis
-                        .of(*node)
-                        .is_some_and(|finding| finding.outlook != Outlook::Open)
-                };
-                if left.iter().all(is_hopeless) {
-                    break;
-                }
-            }
-        }
-
-        let helped = Vec::from_iter(nodes.iter().copied().filter(|node| !left.contains(node)));
-        Some(Outcome {
-            helped,
-            left,
-            diagnosis,
-        })
     }
 }

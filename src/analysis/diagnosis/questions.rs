@@ -1,7 +1,6 @@
 //! What keeps a room from the right answer to its question: nodes that are frozen, and obstacles before those that know better.
 
-use super::blame::{self, Awaited};
-use super::{Cause, Diagnosis, Outlook, blocks, is_quiet, scripts};
+use super::{Awaited, Cause, Diagnosis, Outlook, blame, blocks, is_quiet, scripts};
 use crate::base::time::SimTime;
 use crate::message::{Liveness, NodeId};
 use crate::protocol::{Answer, Question};
@@ -89,47 +88,17 @@ fn unheard_origin(run: &Simulation, diagnosis: &Diagnosis) -> Option<NodeId> {
         .find(|origin| lacking.iter().any(|node| !run.holds_newest(*node, *origin)))
 }
 
-/// Returns the same without a fault whose end would not help.
-pub(crate) fn verified_blockage(run: &Simulation) -> Option<Blockage> {
+/// Returns the same without a fault whose end would not help, and what its nodes are waiting for.
+pub(crate) fn verified_blockage(run: &Simulation) -> Option<(Blockage, Awaited)> {
     let Blockage { source, diagnosis } = blockage(run)?;
-    let mut diagnosis = match run.doubt() {
-        Some(doubt) => blame::verified(run, diagnosis, &Trust(doubt)),
-        None => blame::verified(run, diagnosis, &RightAnswer(run.news_question())),
-    };
+    let awaited = run
+        .doubt()
+        .map_or(Awaited::RightAnswer(run.news_question()), Awaited::Trust);
+    let mut diagnosis = blame::verified(run, diagnosis, &awaited);
     diagnosis
         .findings
         .retain(|it| !matches!(it.cause, Cause::TooLate | Cause::Untried));
-    (!diagnosis.findings.is_empty()).then_some(Blockage { source, diagnosis })
-}
-
-/// The end of a doubt, in one of those who have it.
-struct Trust(Doubt);
-
-impl Awaited for Trust {
-    fn has_come(&self, run: &Simulation, _: NodeId) -> bool {
-        let mut doubters = self
-            .0
-            .witnesses
-            .iter()
-            .filter(|it| it.is != Liveness::Alive);
-        doubters.any(|doubter| {
-            let view = run
-                .members()
-                .get(doubter.node)
-                .and_then(|member| member.node.membership().members());
-            view.is_some_and(|view| view.thinks(self.0.about, Liveness::Alive))
-        })
-    }
-}
-
-/// The right answer to a question. An average may be spoilt for good, so there it is enough that all agree.
-struct RightAnswer(Question);
-
-impl Awaited for RightAnswer {
-    fn has_come(&self, run: &Simulation, node: NodeId) -> bool {
-        let poll = run.poll(self.0);
-        poll.is_false_agreement() || poll.reply(node).is_some_and(|reply| reply.is_right)
-    }
+    (!diagnosis.findings.is_empty()).then_some((Blockage { source, diagnosis }, awaited))
 }
 
 /// Returns that the script has gone silent, if it has, and all nodes can answer.

@@ -3,7 +3,7 @@
 use super::facts::Facts;
 use super::parts::{Button, Headline, Pace, fitting_after};
 use super::{activity, buttons, causes, faults};
-use crate::analysis::diagnosis::{Remedy, is_quiet, missing};
+use crate::analysis::diagnosis::{Awaited, Remedy, is_quiet, missing};
 use crate::analysis::news::{Audience, News};
 use crate::base::english::{counted, grouped, percent};
 use crate::base::time::{SimTime, clock_label, elapsed};
@@ -198,7 +198,9 @@ pub(super) fn all_books(facts: &Facts<'_>) -> Option<Headline> {
     let Some(Divide { origin, finding }) = facts.prospects.cut_off(facts.run) else {
         return Some(headline);
     };
-    let headline = headline.because(causes::of_finding(facts, Some(origin), &finding));
+    let remedy = buttons::for_finding(facts, &finding, &Awaited::BookOf(origin));
+    let headline =
+        headline.because(causes::of_finding(facts, Some(origin), &finding).button(remedy));
     Some(headline.naming([finding.nodes[0]]))
 }
 

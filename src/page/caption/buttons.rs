@@ -2,7 +2,7 @@
 
 use super::facts::Facts;
 use super::parts::Button;
-use crate::analysis::diagnosis::{Barrier, Blockage, Cause, Finding, Remedy};
+use crate::analysis::diagnosis::{Awaited, Barrier, Blockage, Cause, Cure, Finding, Remedy};
 use crate::analysis::news::Audience;
 use crate::analysis::snapshot::{NodeView, Status};
 use crate::base::ratio::Ratio;
@@ -12,9 +12,8 @@ use crate::message::NodeId;
 use crate::network::Loss;
 use crate::page::action::Action;
 use crate::page::room::action::RoomAction;
-use crate::page::rules::switches::Rule;
 use crate::page::subject::action::FollowAction;
-use crate::page::subject::prospect::Stop;
+use crate::page::subject::prospect::commands_of;
 use crate::page::write::action::{BugAction, WriteAction};
 
 /// The shortest wait for a node's round that is worth skipping.
@@ -100,45 +99,53 @@ fn running_node<'a>(facts: &Facts<'a>, preferred: Option<NodeId>) -> Option<&'a 
     preferred.or_else(|| running.next()).map(|node| &**node)
 }
 
-pub(super) fn for_stop(facts: &Facts<'_>, stop: &Stop) -> Option<Button> {
-    Some(remedy(facts, stop.remedy?))
-}
-
-/// Offers the same after a `heal`, without which it would not get the book across a split.
-pub(super) fn for_stop_behind_wall(facts: &Facts<'_>, stop: &Stop) -> Option<Button> {
-    let (label, commands) = label_and_commands(facts, stop.remedy?);
-    let (verb, rest) = label.split_once(' ')?;
-    Some(Button::giving(
-        format!("Heal, and {} {rest}", verb.to_lowercase()),
-        [vec![Command::HEAL], commands].concat(),
-    ))
-}
-
-pub(super) fn for_finding(facts: &Facts<'_>, finding: &Finding) -> Option<Button> {
-    Some(remedy(facts, finding.remedy(facts.run)?))
+/// Offers what has brought the nodes of a finding what they are waiting for, on a copy of the run.
+pub(super) fn for_finding(
+    facts: &Facts<'_>,
+    finding: &Finding,
+    awaited: &Awaited,
+) -> Option<Button> {
+    let Cure { steps, commands } = facts.prospects.cure(facts.run, finding, awaited)?;
+    let first = match steps[..] {
+        [Remedy::Remove(Barrier::Cut), _, ..] => "Heal".to_owned(),
+        _ => label(facts, steps[0]),
+    };
+    let label = match steps[1..] {
+        [] => first,
+        [second] => {
+            let second = label(facts, second);
+            let (verb, rest) = second.split_once(' ')?;
+            format!("{first}, and {} {rest}", verb.to_lowercase())
+        }
+        _ => format!("{first}, and take {} more steps", steps.len() - 1),
+    };
+    Some(Button::giving(label, commands))
 }
 
 /// Offers the remedy for the first obstacle to the right answer, or the search for a bug if a script has gone silent.
-pub(super) fn for_blockage(facts: &Facts<'_>, blockage: &Blockage) -> Option<Button> {
+pub(super) fn for_blockage(
+    facts: &Facts<'_>,
+    blockage: &Blockage,
+    awaited: &Awaited,
+) -> Option<Button> {
     let finding = &blockage.diagnosis.findings[0];
     match finding.cause {
         Cause::Silent { .. } => Some(Button::new(
             "Find a bug",
             Action::Write(WriteAction::Bugs(BugAction::Search)),
         )),
-        _ => for_finding(facts, finding),
+        _ => for_finding(facts, finding, awaited),
     }
 }
 
-/// Returns the button for a remedy.
+/// Returns the button for a remedy that needs no trial, because it undoes the very thing that the caption names.
 pub(super) fn remedy(facts: &Facts<'_>, remedy: Remedy) -> Button {
-    let (label, commands) = label_and_commands(facts, remedy);
-    Button::giving(label, commands)
+    Button::giving(label(facts, remedy), commands_of(remedy, facts.run))
 }
 
-fn label_and_commands(facts: &Facts<'_>, remedy: Remedy) -> (String, Vec<Command>) {
+fn label(facts: &Facts<'_>, remedy: Remedy) -> String {
     let who = |node: Option<NodeId>| node.map_or("everyone".to_owned(), |id| facts.name(id));
-    let label = match remedy {
+    match remedy {
         Remedy::Thaw(node) => format!("Thaw {}", who(node)),
         Remedy::Restart(None) => "Restart all".to_owned(),
         Remedy::Restart(node) => format!("Restart {}", who(node)),
@@ -165,12 +172,5 @@ fn label_and_commands(facts: &Facts<'_>, remedy: Remedy) -> (String, Vec<Command
         Remedy::StartGossip => "Turn gossip on".to_owned(),
         Remedy::RepairAmongAll => "Let everyone compare with everyone".to_owned(),
         Remedy::Repair => "Switch to a protocol that repairs".to_owned(),
-    };
-    let commands = match remedy {
-        Remedy::StartGossip if facts.run.choice().about().floods => {
-            vec![Rule::Rounds.command(facts.run, true)]
-        }
-        _ => remedy.commands(facts.run),
-    };
-    (label, commands)
+    }
 }

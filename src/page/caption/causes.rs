@@ -3,7 +3,7 @@
 use super::buttons;
 use super::facts::Facts;
 use super::parts::Line;
-use crate::analysis::diagnosis::{Barrier, Blockage, Cause, Finding, Remedy, Wording};
+use crate::analysis::diagnosis::{Awaited, Barrier, Blockage, Cause, Finding, Remedy, Wording};
 use crate::base::english::whole;
 use crate::command::Command;
 use crate::message::{BookId, NodeId};
@@ -37,23 +37,13 @@ pub(super) fn of_stop(facts: &Facts<'_>, stop: &Stop, origin: NodeId) -> Line {
         .findings
         .iter()
         .find_map(|finding| one_way_link(facts, finding, origin));
-    // The remedy for a past loss does not get the book across the wall.
     let is_behind_wall = matches!(
         first.cause,
         Cause::Lost(_) | Cause::LostInterest { .. } | Cause::PassedOver | Cause::TooLate
     ) && !facts.snapshot.sides.is_empty();
     let wall = is_behind_wall.then_some("The room is still split.");
     let line = line.also(wall).also(other_causes).also(one_way);
-    // A node that is down beyond a wall would not hear the book if it woke up.
-    let is_down = matches!(first.cause, Cause::Dead | Cause::Frozen);
-    let cut_off = others
-        .iter()
-        .find(|it| is_down && it.cause == Cause::CutOff(Barrier::Cut));
-    line.button(match cut_off {
-        Some(finding) => buttons::for_finding(facts, finding),
-        None if is_behind_wall => buttons::for_stop_behind_wall(facts, stop),
-        None => buttons::for_stop(facts, stop),
-    })
+    line.button(buttons::for_finding(facts, first, &Awaited::BookOf(origin)))
 }
 
 /// Names the split, if the membership protocol has dropped the peers beyond it. What that has done can be mended only after a heal.
@@ -130,15 +120,21 @@ pub(super) fn of_other_book(facts: &Facts<'_>, Divide { origin, finding }: &Divi
         [format!("{book} has not reached everyone"), book],
         finding,
     )
+    .button(buttons::for_finding(
+        facts,
+        finding,
+        &Awaited::BookOf(*origin),
+    ))
 }
 
 /// Returns the first obstacle to the right answer, with the remedy.
-pub(super) fn of_blockage(facts: &Facts<'_>, blockage: &Blockage) -> Line {
+pub(super) fn of_blockage(facts: &Facts<'_>, blockage: &Blockage, awaited: &Awaited) -> Line {
     let finding = &blockage.diagnosis.findings[0];
-    of_finding(facts, blockage.source, finding).button(buttons::for_blockage(facts, blockage))
+    of_finding(facts, blockage.source, finding)
+        .button(buttons::for_blockage(facts, blockage, awaited))
 }
 
-/// Returns an obstacle to the news from a source, with the remedy.
+/// Returns an obstacle to the news from a source.
 pub(super) fn of_finding(facts: &Facts<'_>, source: Option<NodeId>, finding: &Finding) -> Line {
     // The sentence about several faults speaks of the news as "it".
     let source =
@@ -149,12 +145,11 @@ pub(super) fn of_finding(facts: &Facts<'_>, source: Option<NodeId>, finding: &Fi
             [format!("{news} cannot reach everyone"), news],
             finding,
         ),
-        None => Line::fitting(clauses(facts, finding).map(|clause| whole(&clause)))
-            .button(buttons::for_finding(facts, finding)),
+        None => Line::fitting(clauses(facts, finding).map(|clause| whole(&clause))),
     }
 }
 
-/// Returns a line of the form "beginning: cause.", with the remedy. It takes the long beginning if that fits.
+/// Returns a line of the form "beginning: cause.". It takes the long beginning if that fits.
 pub(super) fn with_beginning(
     facts: &Facts<'_>,
     [long, short]: [String; 2],
@@ -163,7 +158,6 @@ pub(super) fn with_beginning(
     let [full, brief] = clauses(facts, finding);
     let wordings = [(&long, &full), (&long, &brief), (&short, &brief)];
     Line::fitting(wordings.map(|(beginning, clause)| format!("{beginning}: {clause}.")))
-        .button(buttons::for_finding(facts, finding))
 }
 
 /// Returns a cause in full and in brief, without a capital and a full stop.

@@ -4,7 +4,7 @@
 use super::facts::Facts;
 use super::parts::{Button, Headline, Line, Pace, fitting_after};
 use super::{buttons, causes, hidden_causes};
-use crate::analysis::diagnosis::{Barrier, Cause, Remedy, missing};
+use crate::analysis::diagnosis::{Awaited, Barrier, Cause, Remedy, missing};
 use crate::analysis::news::{Audience, News};
 use crate::base::english::counted;
 use crate::command::{Command, Scope};
@@ -66,11 +66,10 @@ fn obstacle(facts: &Facts<'_>, forecast: &Forecast, change: &Impact) -> Option<L
                 }
                 _ => causes::of_finding(facts, None, finding),
             };
-            Some(
-                line.button(
-                    buttons::for_finding(facts, finding).filter(|_| *change == Impact::Repair),
-                ),
-            )
+            let awaited = Awaited::NextBookOf(forecast.origin);
+            let remedy =
+                (*change == Impact::Repair).then(|| buttons::for_finding(facts, finding, &awaited));
+            Some(line.button(remedy.flatten()))
         }
         Fate::Unknown if lacks_rounds(facts.run) => Some(
             Line::new("Without rounds, no book leaves by itself.")
@@ -95,14 +94,21 @@ pub(super) fn failed_repair(facts: &Facts<'_>) -> Option<Line> {
         return None;
     };
     let book = format!("{}'s next book", facts.name(origin));
-    Some(causes::with_beginning(
-        facts,
-        [
-            format!("{book} still cannot reach everyone"),
-            "Still blocked".to_owned(),
-        ],
-        &finding,
-    ))
+    Some(
+        causes::with_beginning(
+            facts,
+            [
+                format!("{book} still cannot reach everyone"),
+                "Still blocked".to_owned(),
+            ],
+            &finding,
+        )
+        .button(buttons::for_finding(
+            facts,
+            &finding,
+            &Awaited::NextBookOf(origin),
+        )),
+    )
 }
 
 /// Returns whether the last command is a repair that the visitor has made in free play.

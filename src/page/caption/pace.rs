@@ -63,6 +63,10 @@ impl Pacer {
             if self.counts_like(&next) {
                 self.shown.progress.clone_from(&next.progress);
             }
+            // Another button is no new sentence, and must not hold up the next one.
+            if has_stayed {
+                self.shown.button.clone_from(&next.button);
+            }
             if !has_stayed || self.shown == next {
                 self.has_read_result = has_stayed && self.shown.result.is_some();
                 return false;

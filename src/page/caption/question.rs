@@ -4,7 +4,7 @@ use super::facts::Facts;
 use super::parts::{Button, Headline, Line, fitting_after};
 use super::{buttons, causes};
 use crate::analysis::caption;
-use crate::analysis::diagnosis::{Barrier, Blockage, Cause, is_long_ago};
+use crate::analysis::diagnosis::{Awaited, Barrier, Blockage, Cause, is_long_ago};
 use crate::analysis::question::QuestionView;
 use crate::base::english::counted;
 use crate::base::time::{Span, clock_label};
@@ -74,24 +74,29 @@ fn of_question(
     }
 
     let blockage = facts.prospects.blockage(facts.run);
-    let reason = blockage.and_then(|blockage| match &view.doubt {
-        Some(doubt) => obstacle_to_trust(facts, doubt, &blockage),
-        None => Some(causes::of_blockage(facts, &blockage)),
+    let reason = blockage.and_then(|(blockage, awaited)| match &view.doubt {
+        Some(doubt) => obstacle_to_trust(facts, doubt, &blockage, &awaited),
+        None => Some(causes::of_blockage(facts, &blockage, &awaited)),
     });
     headline.progress(state).because(reason)
 }
 
 /// Returns what stands between a running node and those who doubt it; `None` if the blockage was found for another node.
-fn obstacle_to_trust(facts: &Facts<'_>, doubt: &Doubt, blockage: &Blockage) -> Option<Line> {
+fn obstacle_to_trust(
+    facts: &Facts<'_>,
+    doubt: &Doubt,
+    blockage: &Blockage,
+    awaited: &Awaited,
+) -> Option<Line> {
     let finding = &blockage.diagnosis.findings[0];
     // "Ada is cut off" would hide that her whole side is.
     if finding.cause == Cause::CutOff(Barrier::Cut) && !facts.snapshot.sides.is_empty() {
         return Some(
-            Line::new("The room is split.").button(buttons::for_blockage(facts, blockage)),
+            Line::new("The room is split.").button(buttons::for_blockage(facts, blockage, awaited)),
         );
     }
     let is_about_it = blockage.source == Some(doubt.about) || finding.nodes.contains(&doubt.about);
-    is_about_it.then(|| causes::of_blockage(facts, blockage))
+    is_about_it.then(|| causes::of_blockage(facts, blockage, awaited))
 }
 
 /// Returns the scenario's task, or else an action that matters to the question.

@@ -7,7 +7,7 @@ use super::facts::Facts;
 use super::parts::{Button, Headline, Kind, Line, Pace, fitting_after};
 use super::{books, buttons, causes, faults, recovery};
 use crate::analysis::caption;
-use crate::analysis::diagnosis::{Cause, Finding, Remedy};
+use crate::analysis::diagnosis::{Awaited, Cause, Finding, Remedy};
 use crate::analysis::joining::Joining;
 use crate::analysis::notices::of_late_answers;
 use crate::base::english::whole;
@@ -63,7 +63,7 @@ pub(super) fn stranded_newcomer(facts: &Facts<'_>) -> Option<Headline> {
     );
     Some(
         headline
-            .because(causes::of_finding(facts, None, &finding))
+            .because(why_stranded(facts, &finding))
             .naming(finding.nodes)
             .live(),
     )
@@ -71,7 +71,15 @@ pub(super) fn stranded_newcomer(facts: &Facts<'_>) -> Option<Headline> {
 
 /// Reminds of a newcomer whose request to join has had no answer, when the headline is about a later action.
 pub(super) fn waiting_newcomer(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
-    Some(causes::of_finding(facts, None, &stranded(facts)?).live())
+    Some(why_stranded(facts, &stranded(facts)?).live())
+}
+
+fn why_stranded(facts: &Facts<'_>, finding: &Finding) -> Line {
+    causes::of_finding(facts, None, finding).button(buttons::for_finding(
+        facts,
+        finding,
+        &Awaited::Welcome,
+    ))
 }
 
 /// Shows the error of a script at which the run has stopped.

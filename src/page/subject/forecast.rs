@@ -2,8 +2,8 @@
 //!
 //! The links prove only where a book cannot go. That it does get round an obstacle is said only after the rehearsal has shown it.
 
-use crate::analysis::diagnosis::blame::{Awaited, NextBookOf, verified};
-use crate::analysis::diagnosis::{Cause, Finding, Lack, Outlook, diagnose};
+use crate::analysis::diagnosis::blame::verified;
+use crate::analysis::diagnosis::{Awaited, Cause, Finding, Lack, Outlook, diagnose};
 use crate::analysis::news::{Audience, News};
 use crate::command::{Command, NodeFault, NodeRef, Scope, Setting, Target};
 use crate::message::NodeId;
@@ -137,7 +137,7 @@ impl Forecast {
         let origin = change.origin(run)?;
 
         let mut copy = run.clone();
-        NextBookOf(origin).start(&mut copy);
+        Awaited::NextBookOf(origin).start(&mut copy);
 
         let blocked =
             |copy: &Simulation| Some(Fate::Blocked(verified_obstacle(run, copy, origin)?));
@@ -194,7 +194,7 @@ fn verified_obstacle(run: &Simulation, copy: &Simulation, origin: NodeId) -> Opt
     diagnosis.findings.retain(is_certain);
     diagnosis.findings.truncate(1);
 
-    verified(run, diagnosis, &NextBookOf(origin))
+    verified(run, diagnosis, &Awaited::NextBookOf(origin))
         .findings
         .into_iter()
         .next()

@@ -1,20 +1,23 @@
 //! The prospect of one piece of news: whether it has stopped, by the diagnosis, and the marks that show the cause in the picture.
 
 use std::cell::RefCell;
+use std::mem::{Discriminant, discriminant};
 use std::rc::Rc;
 
 use super::forecast::Forecast;
 use super::recovery::{Damage, Outcome, damage};
 use super::shortcuts::{Shortcut, shortcuts};
-use crate::analysis::diagnosis::blame::{BookOf, verified};
+use crate::analysis::diagnosis::blame::verified;
 use crate::analysis::diagnosis::joins::{Unformed, stranded};
 use crate::analysis::diagnosis::{
-    Blockage, Cause, Diagnosis, Finding, Lack, Outlook, Remedy, blockage, diagnose, is_quiet,
-    missing, verified_blockage,
+    Awaited, Blockage, Cause, Cure, Diagnosis, Finding, Lack, Outlook, Remedy, blockage, diagnose,
+    is_quiet, missing, verified_blockage,
 };
 use crate::analysis::news::{Audience, News};
 use crate::base::time::SimTime;
+use crate::command::Command;
 use crate::message::NodeId;
+use crate::page::rules::switches::Rule;
 use crate::simulation::{Goal, Obstacle, Simulation};
 
 /// The most links that are marked.
@@ -32,8 +35,6 @@ pub(crate) struct Stop {
     pub diagnosis: Diagnosis,
     /// What the diagnosis said before that was tried out, and the period in which it was tried.
     untried: (Diagnosis, u64),
-    /// The remedy of its first finding.
-    pub remedy: Option<Remedy>,
     /// The links on which it ends for that cause, as indexes of sender and receiver.
     pub ends: Vec<(usize, usize)>,
 }
@@ -77,9 +78,11 @@ pub(crate) struct Dated<T> {
     answer: T,
 }
 
+type Latest<T> = RefCell<Option<Dated<T>>>;
+
 /// Returns the latest answer, or finds a new one after a command or in another period.
 pub(crate) fn refreshed<T: Clone>(
-    latest: &RefCell<Option<Dated<T>>>,
+    latest: &Latest<T>,
     run: &Simulation,
     period: u64,
     find: impl FnOnce(&Simulation) -> T,
@@ -101,18 +104,28 @@ pub(crate) fn refreshed<T: Clone>(
 #[derive(Debug, Default)]
 pub(crate) struct Prospects {
     of_news: RefCell<Option<(Occasion, Option<Rc<Stop>>)>>,
-    of_room: RefCell<Option<Dated<Option<Divide>>>>,
-    of_answers: RefCell<Option<Dated<Option<Blockage>>>>,
-    of_verified_answers: RefCell<Option<Dated<Option<Blockage>>>>,
+    of_room: Latest<Option<Divide>>,
+    of_answers: Latest<Option<Blockage>>,
+    of_verified_answers: Latest<Option<(Blockage, Awaited)>>,
     /// The last divide that was tried out, and the finding that came of it.
-    of_divide: RefCell<Option<Dated<(Divide, Finding)>>>,
-    of_other_books: RefCell<Option<Dated<Option<Divide>>>>,
-    of_next_book: RefCell<Option<Dated<Option<Forecast>>>>,
-    of_cluster: RefCell<Option<Dated<Option<Unformed>>>>,
-    of_shortcuts: RefCell<Option<Dated<Vec<Shortcut>>>>,
-    of_newcomers: RefCell<Option<Dated<Option<Finding>>>>,
-    of_damage: RefCell<Option<Dated<Option<Damage>>>>,
-    of_repair: RefCell<Option<Dated<Option<Outcome>>>>,
+    of_divide: Latest<(Divide, Finding)>,
+    of_other_books: Latest<Option<Divide>>,
+    of_next_book: Latest<Option<Forecast>>,
+    of_cluster: Latest<Option<Unformed>>,
+    of_shortcuts: Latest<Vec<Shortcut>>,
+    of_newcomers: Latest<Option<Finding>>,
+    of_damage: Latest<Option<Damage>>,
+    of_repair: Latest<Option<Outcome>>,
+    of_cures: Latest<Rc<RefCell<Vec<Tried>>>>,
+}
+
+/// The cure that was found for a finding, if any.
+#[derive(Debug)]
+struct Tried {
+    awaited: Awaited,
+    cause: Discriminant<Cause>,
+    first_node: NodeId,
+    cure: Option<Cure>,
 }
 
 /// The nodes that an obstacle keeps from the news of an origin.
@@ -129,8 +142,8 @@ impl Prospects {
         Some(self.verified(run, divide))
     }
 
-    /// Returns what keeps nodes from the right answer to the room's question.
-    pub(crate) fn blockage(&self, run: &Simulation) -> Option<Blockage> {
+    /// Returns what keeps nodes from the right answer to the room's question, and what they are waiting for.
+    pub(crate) fn blockage(&self, run: &Simulation) -> Option<(Blockage, Awaited)> {
         refreshed(&self.of_answers, run, half_rounds(run), blockage)?;
         refreshed(
             &self.of_verified_answers,
@@ -157,13 +170,42 @@ impl Prospects {
             let diagnosis = Diagnosis {
                 findings: vec![divide.finding.clone()],
             };
-            let finding = verified(run, diagnosis, &BookOf(divide.origin))
+            let finding = verified(run, diagnosis, &Awaited::BookOf(divide.origin))
                 .findings
                 .remove(0);
             (divide.clone(), finding)
         };
         let (_, finding) = refreshed(&self.of_divide, run, rehearsal_period(run), try_out);
         Divide { finding, ..divide }
+    }
+
+    /// Returns the commands that have brought the nodes of a finding what they are waiting for, on a copy of the run.
+    pub(crate) fn cure(
+        &self,
+        run: &Simulation,
+        finding: &Finding,
+        awaited: &Awaited,
+    ) -> Option<Cure> {
+        let known = refreshed(&self.of_cures, run, rehearsal_period(run), |_| {
+            Rc::default()
+        });
+        let mut known = known.borrow_mut();
+        // The evidence of a cause grows with every loss, and does not change its cure.
+        let (cause, first_node) = (discriminant(&finding.cause), finding.nodes[0]);
+        let is_same =
+            |it: &&Tried| (&it.awaited, it.cause, it.first_node) == (awaited, cause, first_node);
+        if let Some(tried) = known.iter().find(is_same) {
+            return tried.cure.clone();
+        }
+
+        let cure = Cure::of(run, finding, awaited, commands_of);
+        known.push(Tried {
+            awaited: awaited.clone(),
+            cause,
+            first_node,
+            cure: cure.clone(),
+        });
+        cure
     }
 
     /// Returns what the last command changes for the next book.
@@ -246,6 +288,14 @@ impl Prospects {
             _ => examine(run, audience, None),
         };
         latest.insert((occasion, stop)).1.clone()
+    }
+}
+
+/// Returns the commands of a remedy. A flood's rounds come back as its switch brings them back, with their former length.
+pub(crate) fn commands_of(remedy: Remedy, run: &Simulation) -> Vec<Command> {
+    match remedy {
+        Remedy::StartGossip if run.choice().about().floods => vec![Rule::Rounds.command(run, true)],
+        _ => remedy.commands(run),
     }
 }
 
@@ -339,7 +389,7 @@ fn examine(run: &Simulation, audience: &Audience, before: Option<Rc<Stop>>) -> O
         return Some(same);
     }
 
-    let diagnosis = verified(run, diagnosis, &BookOf(audience.news.origin));
+    let diagnosis = verified(run, diagnosis, &Awaited::BookOf(audience.news.origin));
     let first = &diagnosis.findings[0];
     let members = run.members();
     let into = |nodes: &[NodeId]| {
@@ -369,7 +419,6 @@ fn examine(run: &Simulation, audience: &Audience, before: Option<Rc<Stop>>) -> O
         .filter_map(|(from, to)| members.place(from).zip(members.place(to)))
         .collect();
     Some(Rc::new(Stop {
-        remedy: first.remedy(run),
         ends,
         diagnosis,
         untried,

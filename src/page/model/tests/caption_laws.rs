@@ -8,7 +8,6 @@ use rayon::prelude::*;
 use super::browser::{Browser, Tab};
 use super::player::{Move, Player};
 use super::printed;
-use crate::base::time::SimTime;
 use crate::command::{Command, command_of, statements};
 use crate::message::BookId;
 use crate::page::action::Action;
@@ -93,6 +92,7 @@ fn visit(protocol: Entry, seed: u64) -> (Vec<String>, BTreeSet<&'static str>) {
                 counts_agree(model),
             ),
             ("its button is accepted", is_button_accepted(model)),
+            ("its remedy brings a stopped book", does_remedy_help(model)),
             (
                 "its button has an effect",
                 !has_pressed || !is_refused && (has_acted || caption != before),
@@ -230,6 +230,36 @@ fn blames_rightly(model: &Model) -> bool {
         })
 }
 
+/// Presses the button beside the reason of a stopped book on a copy of the run, and expects that all of whom it speaks get the book.
+///
+/// The heal beside "The room is still split" only promises to end the split.
+fn does_remedy_help(model: &Model) -> bool {
+    let caption = model.caption();
+    let (Some(followed), Some(Action::Room(RoomAction::Try(commands)))) = (
+        model.story.subject.pictured(),
+        caption.button.map(|it| it.action),
+    ) else {
+        return true;
+    };
+    let is_about_stop = caption.rules[1] == "reason"
+        && caption.rules[0].starts_with("books::")
+        && !caption
+            .second_line
+            .starts_with("The room is still split, so");
+    let Some(stop) = followed.stop.as_ref().filter(|_| is_about_stop) else {
+        return true;
+    };
+
+    let mut copy = model.session.run().clone();
+    accepts(&mut copy, &crate::command::one_line(commands));
+    let mut lacking = stop.diagnosis.findings[0].nodes.clone();
+    (0..100).any(|_| {
+        copy.run_until(copy.now() + copy.round(), u64::MAX);
+        lacking.retain(|node| !copy.holds_newest(*node, followed.audience.news.origin));
+        lacking.is_empty()
+    })
+}
+
 /// Only a set of books is checked: a guess or a script's answer has no origin.
 fn names_missing_news(model: &Model) -> bool {
     let run = model.session.run();
@@ -252,12 +282,7 @@ fn counts_agree(model: &Model) -> bool {
     let count = |words: &str| words.strip_suffix(" books")?.parse::<usize>().ok();
     let mut cards = model.features.cards.view().contents.contents();
     let run = model.session.run();
-    // A room that switches while it runs keeps the tables of the protocol before, and begins with empty sets.
-    let has_switched = run.commands().iter().any(|given| {
-        matches!(given.command, Command::Protocol(_)) && given.moment.at > SimTime::ZERO
-    });
     run.news_question() != Question::Value
-        || has_switched
         || cards.all(|card| {
             let Some(in_set) = card.answer.as_ref().and_then(|answer| count(&answer.value)) else {
                 return true;

@@ -209,23 +209,98 @@ fn a_card_names_the_peers_that_it_swaps() {
 }
 
 #[test]
-fn a_merge_says_what_it_brought_even_if_the_table_knew_it_all() {
+fn a_set_begins_with_what_the_table_has() {
     let mut tab = open("?explore");
-    tab.give("run 20s; protocol crdt over everyone; run 10 rounds");
-    let cards = &tab.model.features.cards.view().contents;
-    for card in cards.contents() {
-        let mut merges = card
+    tab.give("run 20s; protocol crdt over everyone; run 1ms");
+    for card in tab.model.features.cards.view().contents.contents() {
+        assert_eq!(card.answer.as_ref().map(|it| &*it.value), Some("5 books"));
+    }
+}
+
+#[test]
+fn a_merge_says_what_it_brought_even_if_the_table_knew_it_all() {
+    // Only Leslie's table still has Ada's former favourite.
+    let mut tab = open("?explore");
+    tab.give("run 20s; isolate leslie; book ada Kim; run 20s; heal; protocol crdt over everyone; run 10 rounds");
+    for card in tab.model.features.cards.view().contents.contents().take(4) {
+        let merges = card
             .log
             .iter()
             .filter(|line| line.outcome.starts_with("now "));
         assert_eq!(
-            merges.next().map(|line| &*line.outcome),
-            Some("now 5"),
+            Vec::from_iter(merges.map(|line| &*line.outcome)),
+            ["now 6"],
             "{:?}",
             card.log
         );
-        assert!(merges.all(|line| line.outcome != "now 5"), "{:?}", card.log);
     }
+}
+
+#[test]
+fn a_remedy_that_takes_several_steps_is_one_button() {
+    for (protocol, lines, label) in [
+        ("mail", "freeze edsger; book ada Kim", "Thaw Edsger"),
+        (
+            "mail",
+            "kill edsger; book ada Kim",
+            "Restart Edsger, and switch to a protocol that repairs",
+        ),
+        ("scuttlebutt", "kill edsger; book ada Kim", "Restart Edsger"),
+        (
+            "scuttlebutt",
+            "kill edsger; isolate edsger; book ada Kim",
+            "End all faults",
+        ),
+    ] {
+        let mut tab = room(protocol, 5, 0);
+        tab.give(&format!("{lines}; run 20 rounds"));
+        assert_eq!(tab.model.caption().button.expect(lines).label, label);
+        accept(&mut tab);
+        tab.give("run 20 rounds");
+        assert!(tab.model.session.run().coverage().is_complete(), "{lines}");
+    }
+}
+
+#[test]
+fn a_remedy_that_does_not_help_is_not_offered() {
+    // After ten rounds the deletion is forgotten, so that a restart brings the book back instead.
+    let mut tab =
+        open("?explore#set gossip 1s; protocol anti-entropy forget 10 over everyone; new 6");
+    tab.give("run 8s; kill 8006; delete 8001; run 6s");
+    let label = |tab: &Tab| {
+        tab.model
+            .caption()
+            .button
+            .map(|it| it.label)
+            .unwrap_or_default()
+    };
+    assert!(label(&tab).starts_with("Restart "), "{}", label(&tab));
+
+    tab.give("run 30s");
+    assert!(!label(&tab).starts_with("Restart "), "{}", label(&tab));
+}
+
+#[test]
+fn a_set_in_flight_names_its_peers() {
+    let mut tab = room("cyclon", 5, 0);
+    let mut titles = Vec::new();
+    for _ in 0..10 {
+        tab.give("run 200ms");
+        titles.extend(crate::analysis::snapshot::titles::titles(
+            tab.model.session.run(),
+            None,
+        ));
+    }
+    assert!(
+        titles
+            .iter()
+            .any(|(_, title)| title.starts_with("swap ") && title.contains(", ")),
+        "{titles:?}"
+    );
+    assert!(
+        titles.iter().all(|(_, title)| !title.contains("node")),
+        "{titles:?}"
+    );
 }
 
 #[test]
@@ -286,13 +361,13 @@ fn behind_a_wall_the_remedy_for_a_lost_book_heals_too() {
 }
 
 #[test]
-fn a_node_that_is_dead_beyond_a_wall_is_not_offered_before_the_heal() {
+fn a_node_that_is_dead_beyond_a_wall_is_not_restarted_without_a_heal() {
     let mut tab = room("scuttlebutt", 5, 0);
     split(&mut tab);
     tab.give("book leslie Kim; run 30s; kill ada; run 30s");
     assert_eq!(
         tab.model.caption().button.expect("a remedy").label,
-        "Heal the network"
+        "End all faults"
     );
 }
 

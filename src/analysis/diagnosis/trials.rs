@@ -1,0 +1,166 @@
+//! Trials on copies of a run: whether some commands bring nodes what they are waiting for.
+
+use super::{Diagnosis, Lack, Outlook, diagnose};
+use crate::command::{Command, NodeRef, Target};
+use crate::message::{Liveness, NodeId};
+use crate::protocol::Question;
+use crate::simulation::question::Doubt;
+use crate::simulation::{Ran, Simulation};
+
+/// The most [work](Simulation::work) of all copies together. They run between two frames.
+pub(super) const WORK_MAX: u64 = 200_000;
+/// The rounds for which a copy is watched. Some protocols call a lost member only every 30 rounds.
+const ROUNDS_MAX: u64 = 60;
+/// The rounds after which a copy is diagnosed again, so that a hopeless one ends early.
+const ROUNDS_PER_DIAGNOSIS: u64 = 4;
+
+/// What some nodes are waiting for.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) enum Awaited {
+    /// The newest favourite of a node.
+    BookOf(NodeId),
+    /// The favourite that a node has not picked yet.
+    NextBookOf(NodeId),
+    /// The end of a doubt, in one of those who have it.
+    Trust(Doubt),
+    /// An average may be spoilt for good, so there it is enough that all agree.
+    RightAnswer(Question),
+    /// The answer to a request to join.
+    Welcome,
+}
+
+impl Awaited {
+    /// Gives a copy of the run the command that sends the awaited news. Most news is under way already, and needs none.
+    pub(crate) fn start(&self, copy: &mut Simulation) {
+        if let Self::NextBookOf(origin) = self
+            && let Some(port) = origin.port()
+        {
+            let target = Target::Node(NodeRef::Port(port));
+            // Only a node that does not run would refuse it, and then nothing spreads.
+            let _ = copy.apply(&Command::Book {
+                target,
+                title: "Rehearsal".to_owned(),
+            });
+        }
+    }
+
+    /// Returns those of some nodes that are still waiting.
+    fn lacking(&self, run: &Simulation, mut nodes: Vec<NodeId>) -> Vec<NodeId> {
+        match self {
+            Self::BookOf(origin) | Self::NextBookOf(origin) => {
+                nodes.retain(|node| !run.holds_newest(*node, *origin));
+            }
+            Self::Trust(doubt) if has_waned(run, doubt) => nodes.clear(),
+            Self::Trust(_) => {}
+            Self::RightAnswer(question) => {
+                let poll = run.poll(*question);
+                let is_right = |node| poll.reply(node).is_some_and(|reply| reply.is_right);
+                nodes.retain(|node| !poll.is_false_agreement() && !is_right(*node));
+            }
+            Self::Welcome => {
+                nodes.retain(|node| run.pending_joins().any(|join| join.newcomer == *node));
+            }
+        }
+        nodes
+    }
+
+    /// Returns why nodes still lack it, if a diagnosis can tell.
+    fn diagnosis(&self, run: &Simulation) -> Diagnosis {
+        match self {
+            Self::BookOf(origin) | Self::NextBookOf(origin) => diagnose(run, Lack::Rumor(*origin)),
+            Self::Trust(_) | Self::RightAnswer(_) | Self::Welcome => Diagnosis::default(),
+        }
+    }
+}
+
+/// Returns whether one of those who had a doubt takes its subject for alive again.
+fn has_waned(run: &Simulation, doubt: &Doubt) -> bool {
+    let mut doubters = doubt.witnesses.iter().filter(|it| it.is != Liveness::Alive);
+    doubters.any(|doubter| {
+        let view = run
+            .members()
+            .get(doubter.node)
+            .and_then(|member| member.node.membership().members());
+        view.is_some_and(|view| view.thinks(doubt.about, Liveness::Alive))
+    })
+}
+
+/// The copies of one run, with their common budget.
+pub(super) struct Trials<'a> {
+    pub run: &'a Simulation,
+    awaited: &'a Awaited,
+    work_left: u64,
+}
+
+/// What some commands have done for some nodes.
+pub(super) struct Outcome {
+    pub helped: Vec<NodeId>,
+    pub left: Vec<NodeId>,
+    /// The last diagnosis of the copy.
+    pub diagnosis: Diagnosis,
+    /// The copy, at the end of the trial.
+    pub copy: Simulation,
+}
+
+impl<'a> Trials<'a> {
+    pub(super) fn new(run: &'a Simulation, awaited: &'a Awaited, work: u64) -> Self {
+        Self {
+            run,
+            awaited,
+            work_left: work,
+        }
+    }
+
+    /// Gives commands to a copy of the run, and watches some nodes; `None` if the budget runs out before they have helped any.
+    pub(super) fn try_out(&mut self, commands: &[Command], nodes: &[NodeId]) -> Option<Outcome> {
+        // A copy costs about as much as one event for each node.
+        self.work_left = self
+            .work_left
+            .checked_sub(self.run.members().len() as u64)?;
+        let mut copy = self.run.clone();
+        // A command that the copy refuses has nothing to end.
+        for command in commands {
+            let _ = copy.apply(command);
+        }
+        self.awaited.start(&mut copy);
+
+        let mut diagnosis = Diagnosis::default();
+        let mut left = nodes.to_vec();
+        for round in 1..=ROUNDS_MAX {
+            let work_before = copy.work();
+            let ran = copy.run_until(copy.now() + copy.round(), self.work_left);
+            self.work_left = self.work_left.saturating_sub(copy.work() - work_before);
+            left = self.awaited.lacking(&copy, left);
+            if ran != Ran::ToTheEnd {
+                if left.len() == nodes.len() {
+                    return None;
+                }
+                // In a large room, the first node that they help has to stand for the others.
+                left.clear();
+            }
+            if left.is_empty() {
+                break;
+            }
+
+            if round % ROUNDS_PER_DIAGNOSIS == 0 {
+                diagnosis = self.awaited.diagnosis(&copy);
+                let is_hopeless = |node: &NodeId| {
+                    diagnosis
+                        .of(*node)
+                        .is_some_and(|finding| finding.outlook != Outlook::Open)
+                };
+                if left.iter().all(is_hopeless) {
+                    break;
+                }
+            }
+        }
+
+        let helped = Vec::from_iter(nodes.iter().copied().filter(|node| !left.contains(node)));
+        Some(Outcome {
+            helped,
+            left,
+            diagnosis,
+            copy,
+        })
+    }
+}
