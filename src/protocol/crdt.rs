@@ -173,6 +173,11 @@ impl Protocol for State {
 
         self.write(cx.me.picked_at().as_micros() / 1_000, cx);
         self.publish(cx);
+        // In a room that was running another protocol, the node has heard of these events already.
+        let rows = cx.me.books().iter();
+        for event in Vec::from_iter(rows.map(|(origin, row)| cx.rumor(origin, *row))) {
+            self.add(event, None, cx);
+        }
     }
 
     fn saved(&self) -> Self {
@@ -269,8 +274,9 @@ impl Protocol for State {
         self.has_changed
     }
 
+    /// A replica has no answer until it has started, because it then adds at least its node's favourite.
     fn answer(&self) -> Option<Answer> {
-        self.value()
+        self.events.iter().next().and_then(|_| self.value())
     }
 
     /// Returns the value of the merge of all replicas.
