@@ -198,6 +198,11 @@ impl<'a> Narrator<'a> {
                 let title = self.directory.title(message.book);
                 format!("{title} @ v{}", message.version)
             }
+            Packet::Opinions(kind, _, all)
+                if kind.carries_set() && (1..=NAMED_MAX).contains(&all.len()) =>
+            {
+                Vec::from_iter(all.iter().map(|said| self.name(said.about))).join(", ")
+            }
             _ => content(packet),
         };
         kind(packet.kind()).brief.replace("{}", &carries)
@@ -213,12 +218,7 @@ impl<'a> Narrator<'a> {
             (Some(origin), Packet::Versions(..)) => {
                 return format!("{} {}'s book", brief.replace(" {}", ""), self.name(origin));
             }
-            (None, Packet::Opinions(kind, _, all))
-                if kind.carries_set() && (1..=NAMED_MAX).contains(&all.len()) =>
-            {
-                let names = Vec::from_iter(all.iter().map(|said| self.name(said.about)));
-                return brief.replace("{}", &names.join(", "));
-            }
+            (None, Packet::Opinions(kind, ..)) if kind.carries_set() => return self.brief(packet),
             // The first opinion only names the subject.
             (Some(node), _) => (
                 format!("{brief} {}", self.name(node)),

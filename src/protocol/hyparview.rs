@@ -26,6 +26,7 @@
 //! - Here the active views fill up, so after a partition they have no space for nodes of the other side, and the room stays split. With
 //!   iroh-gossip the room sometimes reconnects, because some slots stay empty: a node reserves a slot for each peer that it has asked,
 //!   and some of those peers never answer.
+//! - A `link` by hand does not ask the two nodes, so it can give them more peers than the active view allows.
 //! - With `passive 0`, a node's passive view stays empty. iroh-gossip keeps one node in the passive view even with that setting.
 //! - A peer travels in the format of a failure detector's opinion, with `"alive 0"` after its address. That adds 10 bytes for each peer.
 
@@ -131,7 +132,7 @@ impl Protocol for State {
         rules: &[
             "Take a newcomer as a peer, and send its name on random walks.",
             "A walk ends with you? Become the newcomer's peer too.",
-            "Too many peers? Drop one, and keep it as a spare.",
+            "Accepting one peer too many? Drop one, and keep it as a spare.",
             "Each round, check on a peer, and swap some spares.",
             "Lost a peer? Ask a spare to take its place.",
             "Accept if you have room, or if the asker has nobody.",
@@ -139,7 +140,7 @@ impl Protocol for State {
         rules_with_numbers: &[(
             3,
             &[
-                Piece::Words("More than "),
+                Piece::Words("Accepting more than "),
                 Piece::Number("active", &[2, 3, 4, 5], [" peer", " peers"]),
                 Piece::Words("? Drop one, and keep it among "),
                 Piece::Number("passive", &[1, 3, 4, 12, 30], [" spare", " spares"]),
@@ -336,7 +337,7 @@ impl Reach for State {
 fn rule_for_options(number: u8, options: Options<'_>) -> Option<&'static str> {
     let has_spares = options.number(PASSIVE) > 0;
     Some(match number {
-        3 if !has_spares => "Too many peers? Drop one, and forget it.",
+        3 if !has_spares => "Accepting one peer too many? Drop one, and forget it.",
         4 if !has_spares => {
             "Each round, check on a peer. Keep none of the spares that are offered."
         }

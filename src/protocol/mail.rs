@@ -46,7 +46,7 @@ impl Protocol for State {
         rules: &[
             "A new favourite? Send it to everyone you know.",
             "Keep what you get, and pass nothing on.",
-            "Never send it again, even if it was lost.",
+            "Even if it is lost, send it again only after a restart.",
         ],
         needs_rounds: false,
         ..Guide::DEFAULT

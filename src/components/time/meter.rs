@@ -110,7 +110,9 @@ fn rate_meter(rate: ProtocolRate, sent: u64) -> Html {
     html! {
         <>
             <span class="sent-so-far" title={title.clone()}><strong>{ figure }</strong>{ unit }</span>
-            if !rate.is_of_membership { <span {title}>{ bytes(rate.bytes.round() as u64) }{ "/s" }</span> }
+            if !rate.is_of_membership {
+                <span class="bytes-a-second" {title}>{ bytes(rate.bytes.round() as u64) }{ "/s" }</span>
+            }
         </>
     }
 }

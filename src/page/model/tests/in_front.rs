@@ -117,7 +117,7 @@ const IDLE_RULES: &[(&str, u8, &[usize], &str)] = &[
     // A node that forgets early takes the dead back from the others' lists, so the fit waits for long.
     ("heartbeat", 4, &[3, 5, 12, 30], "Much later"),
     // It is about what a node does not do.
-    ("mail", 3, &[3, 5, 12, 30], "Never send it again"),
+    ("mail", 3, &[3, 5, 12, 30], "Even if it is lost"),
     // Weights get that small only after many lost messages.
     ("push-sum", 4, &[3, 5, 12, 30], "A tiny weight"),
 ];
