@@ -91,8 +91,8 @@ impl Protocol for State {
         scenario: "counting-heartbeats",
         goes_on: Some("nodes go on sending their counts of heartbeats, to notice a failure."),
         fit: |count| {
-            // A count needs about log n rounds to get round.
-            let fail = 3 * count.max(8).ilog2();
+            // A count needs about 2 log n rounds to get round. Each further round makes a false verdict about three times as rare.
+            let fail = 8 + 2 * count.max(8).next_power_of_two().ilog2();
             Fit::new(
                 format!("mail over heartbeat fail {fail} cleanup 1000"),
                 Wiring::Complete,
@@ -111,7 +111,7 @@ impl Protocol for State {
                 3,
                 &[
                     Piece::Words("A count stands still for "),
-                    Piece::Number("fail", &[2, 3, 6, 9, 12, 20], ROUNDS),
+                    Piece::Number("fail", &[2, 3, 6, 9, 14, 20], ROUNDS),
                     Piece::Words("? That node is dead."),
                 ],
             ),

@@ -15,7 +15,9 @@ use crate::page::rules::action::RulesAction;
 use crate::page::rules::rule_numbers::RulePiece;
 use crate::page::rules::suited_protocol;
 use crate::page::rules::view::RulesFold;
+use crate::page::subject::recovery::damage;
 use crate::page::time::action::TimeAction;
+use crate::page::toolbar::action::RunAction;
 use crate::protocol::guide::{Entry, entries};
 use crate::runs::link::Extent;
 use crate::runs::showcase::Timing;
@@ -141,6 +143,35 @@ fn every_protocol_works_in_rooms_of_all_sizes_after_another_and_with_a_dead_node
                     .any(|doubts| *doubts != [0, 0])
             {
                 faults.push(format!("{name}: a living node is doubted"));
+            }
+        }
+    }
+    assert!(faults.is_empty(), "{faults:#?}");
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn left_alone_a_fitted_room_makes_no_false_verdict_and_loses_no_node() {
+    let mut faults = Vec::new();
+    for entry in entries().filter(|entry| entry.about.is_about_members()) {
+        for count in [5, 12] {
+            let mut tab = open(&format!("?explore#new {count}"));
+            choose(&mut tab, entry);
+            for _ in 0..20 {
+                tab.act(Action::Runs(RunAction::FreshSeed));
+                let mut run = tab.model.session.run().clone();
+                let harm = (0..100).find_map(|round| {
+                    run.run_until(run.now() + run.round(), u64::MAX);
+                    // An overlay has to form first.
+                    damage(&run).filter(|_| round >= 10)
+                });
+                faults.extend(harm.map(|it| {
+                    format!(
+                        "{} among {count}, at {}: {it:?}",
+                        entry.about.name,
+                        run.now()
+                    )
+                }));
             }
         }
     }
