@@ -142,7 +142,7 @@ fn a_split_heals_as_soon_as_with_real_agents() {
             // Chance decides who calls whom first, so only the magnitude is compared.
             assert_eq!(figures.splits, (0, 9), "every split heals");
             let [real, here] = [real, Some(figures.get("healed_after_split_s").middle)]
-                .map(Option::unwrap_or_default);
+                .map(|seconds| seconds.expect("the split was measured"));
             println!(
                 "split, {} agents: {real} s, here {here:.2} s",
                 group["agents"]
