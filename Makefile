@@ -48,7 +48,7 @@ serve: ## build the page and serve it on 127.0.0.1, port PORT (8080); rebuilds o
 # Cargo's usual number of units keeps this first run short; the many units in Cargo.toml are for edits of the page.
 test: export CARGO_PROFILE_DEV_CODEGEN_UNITS ?= 256
 test: ## run the quick tests of the core and the page's logic; needs only Rust
-	@echo 'Compiling the tests. On two cores, the first run takes five to six minutes, half of it for the last crate, watercooler.'
+	@echo 'Compiling the tests. The first run takes several minutes (docs/building.md), half of it for the last crate, watercooler.'
 	@CASES= $(WITH) -- cargo test --lib --profile dev --features quick-tests -- --quiet
 	@echo 'Left out: the slow tests (shown as "i"), the terminal command, golden runs, other implementations, browsers, linters and packages.'
 	@echo '"make test-all" runs everything.'

@@ -41,7 +41,7 @@ scripts/with.sh wasm32
 scripts/check-node.sh
 
 step 2 "compiling the page, and installing missing tools meanwhile."
-echo "On two cores, the first run takes about 4 minutes, or 12 if Trunk and wasm-bindgen have to be compiled too."
+echo "The first run takes several minutes, and longer if Trunk and wasm-bindgen have to be compiled too (docs/building.md)."
 # In a process group of their own, so that their compilers end too after a failure or Ctrl-C. Trunk runs wasm-opt only for releases.
 set -m
 scripts/with.sh wasm_bindgen trunk </dev/null &
