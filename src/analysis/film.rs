@@ -1,8 +1,9 @@
 //! A finished run as a small picture of dots, which can be drawn at any instant.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use super::book_trace::BookTrace;
+use crate::base::sort;
 use crate::base::time::{SimTime, Span};
 use crate::draw::geometry::{Size, Spot, on_circle, px, segment};
 use crate::draw::layout::rings::Rings;
@@ -172,7 +173,7 @@ impl Film {
             .journeys
             .iter()
             .filter(|journey| journey.kind != Kind::Call);
-        let last_ends = BTreeMap::from_iter(ends.map(|journey| (journey.from, journey.ended_at)));
+        let last_ends = sort::map_of(ends.map(|journey| (journey.from, journey.ended_at)));
         let spell = |(node, from)| Spell {
             node,
             mark: Mark::Stopped,
@@ -268,7 +269,7 @@ impl Film {
             .spells
             .iter()
             .filter(|spell| spell.mark == mark && spell.from <= now);
-        BTreeSet::from_iter(spells.map(|spell| spell.node)).len()
+        sort::set_of(spells.map(|spell| spell.node)).len()
     }
 
     /// Returns whether no node gets a mark within that time before or after an instant.
@@ -297,7 +298,7 @@ impl Film {
                     && spell.from <= now
                     && (now < spell.until || mark == Mark::Condemned)
             });
-            BTreeSet::from_iter(spells.map(|spell| spell.node))
+            sort::set_of(spells.map(|spell| spell.node))
         };
         let heard = marked(Mark::Heard);
         let stopped = marked(Mark::Stopped);

@@ -173,11 +173,11 @@ impl Configuration {
         let is_other = |entry: &Entry| !entry.is_section && !system.is_stated(entry);
         // Sections with other settings belong to a whole file, where no section may be left out.
         let others = all().filter(|(entry, found)| found.is_none() && is_other(entry));
-        let whole: BTreeSet<&str> = others.map(|(entry, _)| entry.parent()).collect();
+        let whole = sort::set_of(others.map(|(entry, _)| entry.parent()));
         let is_whole = |entry: &Entry| whole.contains(entry.parent());
         // An alias of YAML repeats a setting in the right section.
         let exact = all().filter(|(_, found)| matches!(found, Some((_, Fit::Exact))));
-        let exact: BTreeSet<_> = exact.map(|(entry, _)| (entry.line, &entry.name)).collect();
+        let exact = sort::set_of(exact.map(|(entry, _)| (entry.line, &entry.name)));
         for (at, (entry, found)) in all().enumerate() {
             match *found {
                 Some((_, Fit::Misplaced)) if exact.contains(&(entry.line, &entry.name)) => {}
@@ -279,7 +279,7 @@ impl Configuration {
         }
         if other.is_configured(is_member) || other.is_in_pool() {
             let entries = other.readings.iter().filter_map(|it| other.entry_of(it));
-            let names: BTreeSet<&str> = entries.map(|entry| &*entry.name).collect();
+            let names = sort::set_of(entries.map(|entry| &*entry.name));
             self.others.retain(|name| !names.contains(&**name));
             self.all_others.retain(|name| !names.contains(&**name));
             // One agent runs both pools.

@@ -198,7 +198,7 @@ impl<'a> Witness<'a> {
     fn between_nodes(replay: &'a Replay) -> Option<Self> {
         let room = &replay.room;
         let poll = room.poll(room.script_question()?);
-        let links: BTreeSet<_> = replay.messages.values().map(SentMessage::link).collect();
+        let links = sort::set_of(replay.messages.values().map(SentMessage::link));
         let pairs = poll.replies.iter().flat_map(|lacking| {
             let flaw = room.wrong_answer(&poll, lacking).map(|wrong| wrong.flaw);
             poll.replies.iter().filter_map(move |holder| {
@@ -388,7 +388,7 @@ fn first_uncounted_step(replay: &Replay) -> Option<usize> {
     let nodes = replay.room.members().ids().iter();
     let changes = nodes.flat_map(|node| replay.answer_changes(*node));
     let arrivals = changes.filter_map(|it| replay.arrived_in(&replay.steps[it.step_index]));
-    let teaching_shapes: BTreeSet<_> = arrivals.map(|message| replay.shape_of(message)).collect();
+    let teaching_shapes = sort::set_of(arrivals.map(|message| replay.shape_of(message)));
     let mut known_by_node: BTreeMap<NodeId, BTreeSet<usize>> = BTreeMap::new();
     let mut known_by_message = BTreeMap::new();
     let mut uncounted_steps = Vec::new();

@@ -1,12 +1,13 @@
 //! Follows the settings of a program back from the library to their constructor. Any form that is not listed here is a doubt.
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::{BTreeSet, VecDeque};
 use std::ops::Range;
 use std::rc::Rc;
 
 use super::helper::fields_set_by_helper;
 use super::tokens::{Tokens, is_word};
 use super::{Call, Entry, Form, tail};
+use crate::base::sort;
 
 /// The most variables and functions that are looked up.
 const LOOKUPS_MAX: usize = 100;
@@ -115,7 +116,7 @@ impl Handover {
 /// Returns the tokens that set these values. A constructor that chooses a profile is a value itself.
 fn places(code: &Tokens<'_>, values: &[&Entry]) -> Vec<usize> {
     let leaf = |name: &str| name.trim_matches('"').rsplit('.').next().map(str::to_owned);
-    let forms = BTreeMap::from_iter(values.iter().map(|it| match &*it.name {
+    let forms = sort::map_of(values.iter().map(|it| match &*it.name {
         "profile" => ((it.line, leaf(&it.value)), Form::Call),
         name => ((it.line, leaf(name)), it.form),
     }));

@@ -1,8 +1,7 @@
 //! Akka and Pekko: phi makes a node unreachable, which is undone. It is downed only when the split brain resolver has waited.
 
-use std::collections::BTreeMap;
-
 use super::prelude::*;
+use crate::base::sort;
 use crate::check::configuration::facts::STATED;
 
 const KEYS: &[Row] = keys! {
@@ -426,7 +425,7 @@ fn lacks_cluster_provider(text: &Text<'_>) -> bool {
         inner.is_some_and(|inner| !inner.starts_with("cluster."))
     };
     // A file can have several actor systems. The last value of each counts.
-    let providers = BTreeMap::from_iter(text.all("actor.provider").map(|it| (&it.path, &it.value)));
+    let providers = sort::map_of(text.all("actor.provider").map(|it| (&it.path, &it.value)));
     let is_set = providers
         .values()
         .any(|it| it.to_lowercase().contains("cluster"));

@@ -2,9 +2,10 @@
 //!
 //! Each win has a key of its own, so no tab undoes that of another.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use crate::base::rng::{Fingerprint, Seed};
+use crate::base::sort;
 use crate::page::lesson::open::OpenLesson;
 use crate::runs::storage::backend::Storage;
 use crate::teaching::homework::hand_in::HandIn;
@@ -90,7 +91,7 @@ impl Wins {
             (rest.rsplit(' ').next() == Some(&homework.name)).then_some(student)
         });
 
-        let students = BTreeSet::from_iter(owners).into_iter().filter_map(|key| {
+        let students = sort::set_of(owners).into_iter().filter_map(|key| {
             Student::named(&storage.get(&spelling_key(key)).unwrap_or(key.to_owned())).ok()
         });
         let all = students.map(|student| self.hand_in(storage, homework, student));

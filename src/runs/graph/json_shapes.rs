@@ -7,6 +7,7 @@ use serde_json::{Map, Value};
 use super::builder::{Location, Read, refuse};
 use super::fields::is_whole;
 use super::heading;
+use crate::base::sort;
 
 const LINK_FORM: &str = r#"write each link as {"source": "a", "target": "b"}"#;
 /// Words that head the columns of a table of links, or the parts of a graph.
@@ -141,7 +142,7 @@ pub(super) fn of_rows(rows: &[Value]) -> Read<Rows> {
             .into_iter()
             .flatten()
             .flat_map(|(a, b)| [(a, b), (b, a)]);
-        let as_links: BTreeSet<(u64, u64)> = both_ways.collect();
+        let as_links = sort::set_of(both_ways);
         if as_links.len() == 2 * rows.len() {
             if mutual_links(rows, first) == Some(as_links) {
                 return Ok(Rows::Links);
@@ -209,10 +210,10 @@ fn may_be_columns(rows: &[Value]) -> bool {
 /// Returns whether rows go on with more nodes after their first two, where a link would have its weight.
 fn may_be_lists(rows: &[Value]) -> bool {
     let ends = rows.iter().flat_map(|row| cells(row).take(2));
-    let ends: BTreeSet<String> = ends.map(Value::to_string).collect();
+    let ends = sort::set_of(ends.map(Value::to_string));
     let further = || rows.iter().flat_map(|row| cells(row).skip(2));
     let is_node = |cell: &Value| ends.contains(&cell.to_string());
-    let lengths: BTreeSet<usize> = rows.iter().map(|row| cells(row).count()).collect();
+    let lengths = sort::set_of(rows.iter().map(|row| cells(row).count()));
     // A weight may well equal the number of a node, but then the rows are equally long, or lack only that weight.
     let is_ragged = lengths.len() > 1 && lengths.last() >= Some(&LINK_CELLS_MAX);
     further().any(|cell| cell.is_string() && is_node(cell))

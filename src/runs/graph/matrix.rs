@@ -1,7 +1,5 @@
 //! Reads adjacency matrices, with names across and down, on one side only, or without names.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use super::builder::{GraphBuilder, Read, refuse};
 use super::fields::is_number;
 use super::heading;
@@ -68,7 +66,7 @@ pub(super) fn find(table: &Table<'_>) -> Read<Option<SquareTable>> {
     if has_corner && has_names && is_cells((1, 1)) {
         let corner = usize::from(first.len() > size || width == first.len());
         let across: Vec<&str> = first.all().skip(corner).collect();
-        let places: BTreeMap<&str, usize> = across.iter().copied().zip(0..).collect();
+        let places = sort::map_of(across.iter().copied().zip(0..));
         let order = table.column(0, 1).map(|name| places.get(name).copied());
         let order: Option<Vec<usize>> = order.collect();
         let is_square = across.len() == size && places.len() == size;
@@ -92,7 +90,7 @@ pub(super) fn find(table: &Table<'_>) -> Read<Option<SquareTable>> {
         }
     }
     // Only a matrix has an empty corner and the same names across and down.
-    let across: BTreeSet<&str> = first.all().skip(1).collect();
+    let across = sort::set_of(first.all().skip(1));
     let is_named = |name: &str| across.contains(name);
     if has_names && first.raw(0).is_empty() && table.column(0, 1).all(is_named) {
         for row in table.below() {

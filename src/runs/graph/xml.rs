@@ -8,6 +8,7 @@ use std::collections::BTreeMap;
 use roxmltree::{Document, Node, ParsingOptions};
 
 use super::builder::{GraphBuilder, Location, Read, refusal, refuse};
+use crate::base::sort;
 
 /// The most elements of a file.
 const ELEMENTS_MAX: usize = 200_000;
@@ -214,12 +215,10 @@ fn skip_graphml_fields(
         root.descendants()
             .filter(move |e| e.tag_name().name() == tag)
     };
-    let names: BTreeMap<&str, &str> = called("key")
-        .filter_map(|key| {
-            key.attribute("id")
-                .zip(key.attribute("attr.name").or(key.attribute("yfiles.type")))
-        })
-        .collect();
+    let names = sort::map_of(called("key").filter_map(|key| {
+        key.attribute("id")
+            .zip(key.attribute("attr.name").or(key.attribute("yfiles.type")))
+    }));
 
     let written = called("data").filter_map(|data| data.attribute("key"));
     let defaults = called("default").filter_map(|default| default.parent()?.attribute("id"));

@@ -79,7 +79,7 @@ impl Explainer<'_> {
             others.extend(drops.max_by_key(|it| it.step_index).cloned());
 
             // A branch that sometimes lets a message out does not explain a silence, unless it has stopped the value.
-            let results = BTreeSet::from_iter(
+            let results = sort::set_of(
                 steps
                     .iter()
                     .flat_map(|it| facts.trace(*it).conditions())
@@ -342,7 +342,7 @@ impl Explainer<'_> {
         let mut open = Vec::new();
         let mut visited = Vec::new();
         let mut named = Vec::new();
-        let mut lines = BTreeSet::from_iter(self.named_lines.iter().copied());
+        let mut lines = sort::set_of(self.named_lines.iter().copied());
         let is_telling = |fact: &Fact| match fact.kind {
             FactKind::Condition(_)
             | FactKind::EmptyLoop(_)

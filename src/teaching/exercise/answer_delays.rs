@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::base::sort;
 use crate::base::time::{SimTime, Span, tenths};
 use crate::command::Command;
 use crate::message::{Liveness, NodeId};
@@ -95,7 +96,7 @@ impl AnswerWatch {
             .members()
             .iter()
             .filter(|(_, it)| it.status == Status::Up);
-        let running = BTreeMap::from_iter(members.map(|(id, it)| (id, it.node.incarnation())));
+        let running = sort::map_of(members.map(|(id, it)| (id, it.node.incarnation())));
 
         if let Some(before) = self.running.take().filter(|before| *before != running) {
             let is_steady = |node: &NodeId| before.get(node) == running.get(node);

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::{LabRun, ROUND, WATCHED, kill_percent};
+use crate::base::sort;
 use crate::base::stats::Estimate;
 use crate::command::{Command, NodeRef, Target};
 use crate::experiments::lab::Observation;
@@ -102,7 +103,7 @@ impl LabRun {
                         .map(|record| (record.origin, record.version, record.book));
                     Some(events.collect::<Vec<_>>())
                 });
-                let different: BTreeSet<_> = states.collect();
+                let different = sort::set_of(states);
                 self.seen[0] = different.len() as f64;
                 self.rounds == ROUNDS
             }

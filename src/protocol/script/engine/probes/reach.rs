@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
+use crate::base::sort;
 use crate::message::Place;
 
 /// The place of a statement.
@@ -44,7 +45,7 @@ impl Reach {
     pub(in crate::protocol::script::engine) fn unreached(&self) -> BTreeSet<StatementStart> {
         let stretches = self.0.borrow();
         let places = stretches.iter().flat_map(|it| &it.places);
-        let all = BTreeSet::from_iter(places.map(|it| (it.line, it.column)));
+        let all = sort::set_of(places.map(|it| (it.line, it.column)));
 
         let start_at = |&Place { line, column }: &Place| StatementStart {
             line,
