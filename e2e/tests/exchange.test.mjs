@@ -53,7 +53,7 @@ test("exchange: late in a busy room, a click tells of its message and counts the
   await button(page, "Follow it").click();
   await becomes(() => caption(page), /^At [\d.]+\ss \w+ sends “.+” to \w+\./);
   await run(page, "5s");
-  await becomes(() => caption(page), /: [1-9]\d messages in all/);
+  await becomes(() => caption(page), /: this exchange has [1-9]\d messages/);
 });
 
 test("exchange: a click on the far end of a label opens its link, with the messages on it", async ({ newPage }) => {

@@ -119,7 +119,7 @@ test("views: Following stands at the same place in each, and Spread counts as th
     assert.ok(Math.hypot(x - inRoom.x, y - inRoom.y) < 6, `${name}: ${x} ${y} against ${inRoom.x} ${inRoom.y}`);
   }
   assert.equal(
-    `${await page.locator(".bill-total strong").innerText()} for it`,
+    `${await page.locator(".bill-total strong").innerText()} with it`,
     await page.locator(".sent-so-far").innerText(),
   );
 });

@@ -27,7 +27,7 @@ test("stories: the chosen protocol's cost is in sight beside its result", async 
     await becomes(() => page.locator(".sent-so-far").innerText(), cost);
     const [meter, figure] = await Promise.all([".figures", ".sent-so-far"].map((it) => page.locator(it).boundingBox()));
     assert.ok(figure.y < meter.y + meter.height / 2, "it has not left the meter's only line");
-    if (name === "crdt") assert.equal((await page.locator(".bytes-a-second").boundingBox()).y, figure.y);
+    if (name === "crdt") assert.equal((await page.locator(".further-cost").boundingBox()).y, figure.y);
     await shot(page, `stories-${name}`);
   }
 });

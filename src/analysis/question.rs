@@ -362,8 +362,9 @@ fn opinions(run: &Simulation, doubt: &Doubt) -> Vec<String> {
             verbs,
         )
     };
+    let trusting = ["trusts", "trust"].map(|trust| format!("{trust} {name}"));
     let unaware = match doubt.status {
-        Some(Status::Up) => ["suspects nothing", "suspect nothing"],
+        Some(Status::Up) => trusting.each_ref().map(String::as_str),
         _ => ["has not noticed", "have not noticed"],
     };
     let declared = ["has", "have"].map(|has| format!("{has} declared {name} dead"));
@@ -459,7 +460,11 @@ fn replicas(run: &Simulation, poll: &Poll, truth: &Answer) -> Phrase {
             },
         },
         None => Phrase {
-            strong: format!("Everyone has the same value: {value}."),
+            strong: if run.members().values().any(|it| it.status == Status::Dead) {
+                format!("The living have the same value: {value}.")
+            } else {
+                format!("Everyone has the same value: {value}.")
+            },
             rest: "The order of the updates made no difference.".to_owned(),
         },
     }

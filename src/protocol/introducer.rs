@@ -49,7 +49,7 @@ impl Protocol for State {
         rules: &[
             "To join, ask one node for its peers.",
             "When asked, answer with your peers and your books.",
-            "Make the nodes in the answer your own peers.",
+            "Take the nodes in the answer as peers, and later those whose news you hear.",
         ],
         arrows: &["your peers?", "meet {}"],
         needs_rounds: false,

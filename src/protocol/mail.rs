@@ -46,7 +46,7 @@ impl Protocol for State {
         rules: &[
             "A new favourite? Send it to everyone you know.",
             "Keep what you get, and pass nothing on.",
-            "Even if it is lost, send it again only after a restart.",
+            "Even if it is lost, send it again only if you restart.",
         ],
         needs_rounds: false,
         ..Guide::DEFAULT

@@ -1,12 +1,13 @@
 //! The cure of a finding: its remedy, with all that it takes besides until its nodes have what they lack on a copy of the run.
 
 use super::trials::{Outcome, Trials, WORK_MAX};
-use super::{Awaited, Finding, Remedy, blame};
+use super::{Awaited, Remedy, blame};
 use crate::command::Command;
+use crate::message::NodeId;
 use crate::simulation::Simulation;
 
-/// The most remedies in one cure.
-const STEPS_MAX: usize = 8;
+/// The most trials for one cure. Each that fails adds a step.
+const TRIALS_MAX: usize = 8;
 
 /// Returns the commands of a remedy.
 type CarryOut = fn(Remedy, &Simulation) -> Vec<Command>;
@@ -21,18 +22,18 @@ pub(crate) struct Cure {
 }
 
 impl Cure {
-    /// Returns the cure of a finding; `None` if its nodes go on waiting, or if the copies cannot tell.
+    /// Returns a cure that has some steps among its own; `None` if the nodes go on waiting, or if the copies cannot tell.
     pub(crate) fn of(
         run: &Simulation,
-        finding: &Finding,
+        nodes: &[NodeId],
         awaited: &Awaited,
+        mut steps: Vec<Remedy>,
         carry_out: CarryOut,
     ) -> Option<Self> {
         let mut trials = Trials::new(run, awaited, WORK_MAX);
-        let mut steps = vec![finding.remedy(run)?];
-        for _ in 0..STEPS_MAX {
+        for _ in 0..TRIALS_MAX {
             let commands = commands_of(run, &steps, carry_out)?;
-            let outcome = trials.try_out(&commands, &finding.nodes)?;
+            let outcome = trials.try_out(&commands, nodes)?;
             if outcome.left.is_empty() {
                 return Some(Self { steps, commands });
             }

@@ -266,7 +266,7 @@ pub(crate) fn total(exchange: &Exchange) -> String {
     let missing = match (exchange.has_beginning, exchange.has_end) {
         (true, true) => {
             return format!(
-                "{title}: {} in all.",
+                "{title}: this exchange has {}.",
                 counted(exchange.arrows.len() as u64, "message")
             );
         }

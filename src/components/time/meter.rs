@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::analysis::snapshot::{Snapshot, bytes};
 use crate::base::english::{grouped, percent};
-use crate::page::room::view::{HeardCount, ProtocolRate, RoomView};
+use crate::page::room::view::{HeardCount, ProtocolRate, RoomView, SpentOn};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct MeterProps {
@@ -49,7 +49,10 @@ pub(crate) fn SpreadMeter(props: &MeterProps) -> Html {
 pub(crate) fn MessageMeter(props: &MeterProps) -> Html {
     let room = &props.room;
     let summary = &props.snapshot.summary;
-    if let Some(rate) = room.protocol_rate {
+    if let Some(rate) = room
+        .protocol_rate
+        .filter(|rate| rate.spent_on != SpentOn::Books)
+    {
         return rate_meter(rate, summary.sent);
     }
     let book = room
@@ -63,7 +66,7 @@ pub(crate) fn MessageMeter(props: &MeterProps) -> Html {
             book.audience.title,
             grouped(summary.sent)
         );
-        (count, " for it", title)
+        (count, " with it", title)
     } else {
         let is_about_one_book = room.heard_count(&props.snapshot).is_some();
         let riders = match summary.riders {
@@ -81,38 +84,52 @@ pub(crate) fn MessageMeter(props: &MeterProps) -> Html {
         )
     };
     html! {
-        <span class="sent-so-far" {title}>
-            <strong>{ grouped(count) }</strong>
-            { if count == 1 { " message" } else { " messages" } }
-            { scope }
-        </span>
+        <>
+            <span class="sent-so-far" {title}>
+                <strong>{ grouped(count) }</strong>
+                { if count == 1 { " message" } else { " messages" } }
+                { scope }
+            </span>
+            if let Some(rate) = room.protocol_rate {
+                <span class="further-cost" title={title_of(rate, summary.sent)}>
+                    <strong>{ figure_of(rate) }</strong>
+                    { "/s in all" }
+                </span>
+            }
+        </>
     }
 }
 
 fn rate_meter(rate: ProtocolRate, sent: u64) -> Html {
-    let title = format!(
-        "The messages of {} alone, over the last 10 to 20 s. They have {} bytes a second, without headers. The room has sent {} in all",
-        rate.title,
-        grouped(rate.bytes.round() as u64),
-        grouped(sent)
-    );
-    let unit = if rate.is_of_membership {
+    let title = title_of(rate, sent);
+    let unit = if rate.spent_on == SpentOn::Members {
         " own messages/s"
     } else {
         " messages/s"
     };
-    let figure = if rate.messages < 10.0 {
-        format!("{:.1}", rate.messages)
-    } else {
-        grouped(rate.messages.round() as u64)
-    };
-    // The size of a set or a sum is part of its cost; that of a ping hardly matters.
     html! {
         <>
-            <span class="sent-so-far" title={title.clone()}><strong>{ figure }</strong>{ unit }</span>
-            if !rate.is_of_membership {
-                <span class="bytes-a-second" {title}>{ bytes(rate.bytes.round() as u64) }{ "/s" }</span>
+            <span class="sent-so-far" title={title.clone()}><strong>{ figure_of(rate) }</strong>{ unit }</span>
+            if rate.spent_on == SpentOn::Data {
+                <span class="further-cost" {title}>{ bytes(rate.bytes.round() as u64) }{ "/s" }</span>
             }
         </>
     }
+}
+
+fn figure_of(rate: ProtocolRate) -> String {
+    if rate.messages < 10.0 {
+        format!("{:.1}", rate.messages)
+    } else {
+        grouped(rate.messages.round() as u64)
+    }
+}
+
+fn title_of(rate: ProtocolRate, sent: u64) -> String {
+    format!(
+        "The messages of {} alone, over the last 10 to 20 s. They have {} bytes a second, without headers. The room has sent {} in all",
+        rate.title,
+        grouped(rate.bytes.round() as u64),
+        grouped(sent)
+    )
 }

@@ -106,20 +106,49 @@ pub(super) fn for_finding(
     awaited: &Awaited,
 ) -> Option<Button> {
     let Cure { steps, commands } = facts.prospects.cure(facts.run, finding, awaited)?;
-    let first = match steps[..] {
-        [Remedy::Remove(Barrier::Cut), _, ..] => "Heal".to_owned(),
-        _ => label(facts, steps[0]),
-    };
-    let label = match steps[1..] {
-        [] => first,
-        [second] => {
-            let second = label(facts, second);
-            let (verb, rest) = second.split_once(' ')?;
-            format!("{first}, and {} {rest}", verb.to_lowercase())
-        }
-        _ => format!("{first}, and take {} more steps", steps.len() - 1),
+    Some(Button::giving(label_of_steps(facts, &steps), commands))
+}
+
+/// Offers the links or joins that reunite a room.
+pub(super) fn reunion(facts: &Facts<'_>, steps: &[Remedy]) -> Option<Button> {
+    let commands = Vec::from_iter(steps.iter().flat_map(|step| step.commands(facts.run)));
+    let label = match steps.first()? {
+        Remedy::Join(..) => "Let them join again",
+        _ => "Introduce them again",
     };
     Some(Button::giving(label, commands))
+}
+
+/// Returns "Heal, link them, and switch protocols".
+fn label_of_steps(facts: &Facts<'_>, steps: &[Remedy]) -> String {
+    let mut labels = Vec::from_iter(steps.iter().map(|step| short_label(facts, *step)));
+    labels.dedup();
+    match (steps, &mut labels[..]) {
+        ([only], _) => return label(facts, *only),
+        // There is room to say which protocol.
+        ([_, Remedy::Repair], [_, second]) => *second = label(facts, Remedy::Repair),
+        _ => {}
+    }
+
+    let last = labels.len() - 1;
+    let mut joined = labels[0].clone();
+    for (place, label) in labels.iter().enumerate().skip(1) {
+        joined += if place == last { ", and " } else { ", " };
+        let (initial, rest) = label.split_at(1);
+        joined += &(initial.to_lowercase() + rest);
+    }
+    joined
+}
+
+/// Returns the label of a remedy as one of several steps. Links share one, and so do joins.
+fn short_label(facts: &Facts<'_>, remedy: Remedy) -> String {
+    match remedy {
+        Remedy::Remove(Barrier::Cut) => "Heal".to_owned(),
+        Remedy::Link(..) => "Link them".to_owned(),
+        Remedy::Join(..) => "Let them join again".to_owned(),
+        Remedy::Repair => "Switch protocols".to_owned(),
+        _ => label(facts, remedy),
+    }
 }
 
 /// Offers the remedy for the first obstacle to the right answer, or the search for a bug if a script has gone silent.

@@ -3,7 +3,7 @@
 use super::buttons;
 use super::facts::Facts;
 use super::parts::Line;
-use crate::analysis::diagnosis::{Awaited, Barrier, Blockage, Cause, Finding, Remedy, Wording};
+use crate::analysis::diagnosis::{Awaited, Blockage, Cause, Finding, Wording};
 use crate::base::english::whole;
 use crate::command::Command;
 use crate::message::{BookId, NodeId};
@@ -17,8 +17,15 @@ pub(super) fn of_stop(facts: &Facts<'_>, stop: &Stop, origin: NodeId) -> Line {
         .findings
         .split_first()
         .expect("BUG: a stop has a finding");
-    if let Some(line) = wall_before_dropped_peers(facts, first) {
-        return line.button(buttons::remedy(facts, Remedy::Remove(Barrier::Cut)));
+    let remedy = buttons::for_finding(facts, first, &Awaited::BookOf(origin));
+    // The wall does not explain why somebody on the owner's side has not heard.
+    let mut lacking = stop.diagnosis.findings.iter().flat_map(|it| &it.nodes);
+    let has_own_side_heard = lacking.all(|node| {
+        facts.run.status_of(*node) != Some(Status::Up)
+            || facts.run.network().links.is_cut(origin, *node)
+    });
+    if let Some(line) = wall_before_dropped_peers(facts, first).filter(|_| has_own_side_heard) {
+        return line.button(remedy);
     }
 
     let line = match old_belief(facts, first, origin).filter(|_| others.is_empty()) {
@@ -42,8 +49,10 @@ pub(super) fn of_stop(facts: &Facts<'_>, stop: &Stop, origin: NodeId) -> Line {
         Cause::Lost(_) | Cause::LostInterest { .. } | Cause::PassedOver | Cause::TooLate
     ) && !facts.snapshot.sides.is_empty();
     let wall = is_behind_wall.then_some("The room is still split.");
-    let line = line.also(wall).also(other_causes).also(one_way);
-    line.button(buttons::for_finding(facts, first, &Awaited::BookOf(origin)))
+    line.also(wall)
+        .also(other_causes)
+        .also(one_way)
+        .button(remedy)
 }
 
 /// Names the split, if the membership protocol has dropped the peers beyond it. What that has done can be mended only after a heal.

@@ -4,7 +4,7 @@ use super::facts::Facts;
 use super::faults;
 use super::parts::{Headline, Kind, Line};
 use crate::command::Command;
-use crate::message::NodeId;
+use crate::message::{Liveness, NodeId};
 use crate::network::{LinkSetting, Loss};
 use crate::page::subject::forecast::Impact;
 use crate::protocol::guide::{Effects, Purpose, running};
@@ -23,17 +23,14 @@ pub(super) fn of_last_fault(facts: &Facts<'_>) -> Option<String> {
     sentence(facts).filter(|_| Impact::of(facts.run, command) != Some(Impact::Repair))
 }
 
-/// Returns what the protocol does to a restarted node, if the last repair is a restart and that is anything special.
+/// Returns what the protocol does to a restarted node, if that is anything special and such a node is thought to be dead.
 pub(super) fn of_restart(facts: &Facts<'_>) -> Option<&'static str> {
-    let mut commands = facts
-        .run
-        .commands()
-        .iter()
-        .rev()
-        .map(|given| &given.command);
-    let last_repair =
-        commands.find(|command| Impact::of(facts.run, command) == Some(Impact::Repair))?;
-    let is_restart = matches!(last_repair, Command::Restart { .. });
+    let run = facts.run;
+    let restarted =
+        run.ids_where(|member| member.status == Status::Up && member.node.incarnation() > 0);
+    let is_restart = restarted
+        .into_iter()
+        .any(|node| run.doubt_about(node).count(Liveness::Dead) > 0);
     running(facts.run.choice(), Layer::Membership)?
         .guide
         .effects

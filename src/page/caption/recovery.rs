@@ -1,9 +1,10 @@
 //! Rules that tell how a repair has ended, under a membership protocol that drops silent peers.
 
-use super::effects;
 use super::facts::Facts;
 use super::faults::is_after_repair;
-use super::parts::{Button, Headline, Kind, Line};
+use super::parts::{Headline, Kind, Line};
+use super::{buttons, effects};
+use crate::analysis::diagnosis::{Awaited, Remedy};
 use crate::analysis::standing::Standing;
 use crate::base::time::SimTime;
 use crate::command::Command;
@@ -27,12 +28,17 @@ pub(super) fn lasting_damage(facts: &Facts<'_>, headline: &Headline) -> Option<L
             Line::new("The false verdicts stay.").also(of_restart)
         }
     };
-    let label = if damage == Damage::Parts {
-        "Let them join again"
-    } else {
-        "Introduce them again"
+    // A book that has stopped because of it may need more, and its cure begins with those links or joins, if there are any.
+    let cure = || {
+        let audience = facts.book.as_ref().filter(|_| headline.has_reason())?;
+        let awaited = Awaited::BookOf(audience.news.origin);
+        buttons::for_finding(
+            facts,
+            &facts.stop(audience)?.diagnosis.findings[0],
+            &awaited,
+        )
     };
-    let button = (!remedy.is_empty()).then(|| Button::giving(label, remedy));
+    let button = cure().or_else(|| buttons::reunion(facts, &remedy));
     Some(line.button(button).announced())
 }
 
@@ -62,7 +68,7 @@ pub(super) fn recovered(facts: &Facts<'_>, headline: &Headline) -> Option<Line> 
 }
 
 /// Returns the damage that stays in the room, with its remedy.
-pub(super) fn lasting(facts: &Facts<'_>) -> Option<(Damage, Vec<Command>)> {
+pub(super) fn lasting(facts: &Facts<'_>) -> Option<(Damage, Vec<Remedy>)> {
     match outcome(facts)? {
         Outcome::Damaged(damage, remedy) => Some((damage, remedy)),
         Outcome::Recovered => None,

@@ -8,6 +8,7 @@ use std::collections::BTreeSet;
 use super::Remade;
 use crate::analysis::snapshot::{NodeView, Snapshot, Status};
 use crate::base::ratio::ClockDrift;
+use crate::base::sort;
 use crate::base::time::{SimTime, Span};
 use crate::command::{
     Command, LinkRef, MessageAction, Moment, Nemesis, NodeFault, NodeRef, Scope, Setting, Target,
@@ -388,9 +389,7 @@ pub(crate) fn link(room: &mut Rehearsal, ports: &[u16], links: &[(u16, u16)]) {
     let pairs = links
         .iter()
         .filter(|(a, b)| a != b && is_there(a) && is_there(b));
-    let pairs = Vec::from_iter(BTreeSet::from_iter(
-        pairs.map(|&(a, b)| (a.min(b), a.max(b))),
-    ));
+    let pairs = Vec::from_iter(sort::set_of(pairs.map(|&(a, b)| (a.min(b), a.max(b)))));
 
     for of_node in pairs.chunk_by(|one, other| one.0 == other.0) {
         let peers = Vec::from_iter(of_node.iter().map(|(_, peer)| *peer));
@@ -523,7 +522,13 @@ fn story(run: &Simulation, entry: Entry, fit: &Fit) -> String {
     };
     let partner = match entry.layer {
         _ if config.about().rides_along => running(config, Layer::Membership)
-            .map(|carrier| format!(" Books ride on {}'s pings.", carrier.guide.title)),
+            .zip(running(config, Layer::Dissemination))
+            .map(|(carrier, rider)| {
+                format!(
+                    " {} carries the books, on {}'s pings.",
+                    rider.guide.title, carrier.guide.title
+                )
+            }),
         Layer::Membership => running(config, Layer::Dissemination)
             .map(|partner| format!(" {} carries the books.", partner.guide.title)),
         Layer::Dissemination => running(config, Layer::Membership)

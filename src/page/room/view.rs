@@ -94,9 +94,19 @@ pub(crate) struct RoomView {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct ProtocolRate {
     pub title: &'static str,
-    pub is_of_membership: bool,
+    pub spent_on: SpentOn,
     pub messages: f64,
     pub bytes: f64,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum SpentOn {
+    /// Who is alive, or who knows whom.
+    Members,
+    /// A set or a number, whose size is part of its cost.
+    Data,
+    /// Talk about books that goes on without news, beside the messages that carry one.
+    Books,
 }
 
 /// The meter's count of the nodes that are not dead, and of those among them that have heard of a book.

@@ -5,7 +5,7 @@ use std::mem::{Discriminant, discriminant};
 use std::rc::Rc;
 
 use super::forecast::Forecast;
-use super::recovery::{Damage, Outcome, damage};
+use super::recovery::{Damage, Outcome, damage, reunion};
 use super::shortcuts::{Shortcut, shortcuts};
 use crate::analysis::diagnosis::blame::verified;
 use crate::analysis::diagnosis::joins::{Unformed, stranded};
@@ -198,7 +198,13 @@ impl Prospects {
             return tried.cure.clone();
         }
 
-        let cure = Cure::of(run, finding, awaited, commands_of);
+        // While a membership protocol keeps the room apart, no other remedy gets a book across.
+        let is_book = matches!(awaited, Awaited::BookOf(_) | Awaited::NextBookOf(_));
+        let has_members = run.choice().about_membership().is_about_members();
+        let reunion = (is_book && has_members).then(|| reunion(run)).flatten();
+        let steps = reunion.or_else(|| Some(vec![finding.remedy(run)?]));
+        let cure =
+            steps.and_then(|steps| Cure::of(run, &finding.nodes, awaited, steps, commands_of));
         known.push(Tried {
             awaited: awaited.clone(),
             cause,

@@ -2,6 +2,8 @@
 
 use std::collections::BTreeSet;
 
+use crate::analysis::diagnosis::{Barrier, Remedy};
+use crate::base::sort;
 use crate::command::Command;
 use crate::message::{Liveness, NodeId};
 use crate::simulation::{Ran, Simulation, Status};
@@ -71,8 +73,8 @@ pub(crate) fn damage(run: &Simulation) -> Option<Damage> {
 pub(crate) enum Outcome {
     /// It has no damage, and none comes back.
     Recovered,
-    /// Its damage does not go away. The commands have ended it in another rehearsal; there are none if nothing did.
-    Damaged(Damage, Vec<Command>),
+    /// Its damage does not go away. The links or joins have ended it in another rehearsal; there are none if nothing did.
+    Damaged(Damage, Vec<Remedy>),
 }
 
 impl Outcome {
@@ -111,45 +113,107 @@ fn verdicts(run: &Simulation) -> BTreeSet<(NodeId, NodeId)> {
     pairs
 }
 
-/// Returns the commands that bring together those who have lost each other, if they end the damage on a copy of the run.
-fn remedy(run: &Simulation, found: Damage) -> Option<Vec<Command>> {
-    let name = |node| run.directory().by_name(node);
-    let attempts: Vec<Vec<Command>> = match found {
+/// Returns the steps that reunite a room that would stay apart, with a heal if it is split; `None` if it needs none, or none help.
+pub(super) fn reunion(run: &Simulation) -> Option<Vec<Remedy>> {
+    let mut healed = run.clone();
+    let mut steps = Vec::new();
+    if !run.network().links.is_whole() {
+        healed.apply(&Command::HEAL).ok()?;
+        steps.push(Remedy::Remove(Barrier::Cut));
+    }
+    if !is_due(&healed) || damage(&healed).is_none() {
+        return None;
+    }
+
+    match Outcome::of(&healed)? {
+        Outcome::Damaged(_, remedy) if !remedy.is_empty() => Some([steps, remedy].concat()),
+        Outcome::Damaged(..) | Outcome::Recovered => None,
+    }
+}
+
+/// Returns the links or joins that bring together those who have lost each other, if they end the damage on a copy of the run.
+fn remedy(run: &Simulation, found: Damage) -> Option<Vec<Remedy>> {
+    let attempts: Vec<Vec<Remedy>> = match found {
         Damage::Doubts | Damage::MutualVerdicts => {
-            let pairs =
-                BTreeSet::from_iter(verdicts(run).into_iter().map(|(a, b)| (a.min(b), a.max(b))));
-            vec![
-                pairs
-                    .into_iter()
-                    .map(|(a, b)| Command::Link(name(a), name(b)))
-                    .collect(),
-            ]
+            let pairs = sort::set_of(verdicts(run).into_iter().map(|(a, b)| (a.min(b), a.max(b))));
+            vec![pairs.into_iter().map(|(a, b)| Remedy::Link(a, b)).collect()]
         }
         // A node with a full view may drop a new peer again, so that one join is not always enough.
         Damage::Parts => (1..=JOINS_MAX).map(|count| joins(run, count)).collect(),
     };
     attempts
         .into_iter()
-        .find(|commands| commands.len() <= REMEDY_MAX && ends_damage(run, commands))
+        .find(|steps| steps.len() <= REMEDY_MAX && ends_damage(run, steps))
 }
 
 /// Lets up to so many nodes of each smaller part join the largest. Unlike a link by hand, a join keeps to the size of a view.
-fn joins(run: &Simulation, count: usize) -> Vec<Command> {
-    let name = |node: &NodeId| run.directory().by_name(*node);
+fn joins(run: &Simulation, count: usize) -> Vec<Remedy> {
     let parts = run.parts(|_, _| true);
     let pairs = parts[1..]
         .iter()
         .flat_map(|part| part.iter().zip(&parts[0]).take(count));
     pairs
-        .map(|(node, introducer)| Command::Join {
-            node: name(node),
-            introducer: name(introducer),
-        })
+        .map(|(node, introducer)| Remedy::Join(*node, *introducer))
         .collect()
 }
 
-fn ends_damage(run: &Simulation, commands: &[Command]) -> bool {
+fn ends_damage(run: &Simulation, steps: &[Remedy]) -> bool {
     let mut copy = run.clone();
-    commands.iter().all(|command| copy.apply(command).is_ok())
+    let mut commands = steps.iter().flat_map(|step| step.commands(run));
+    commands.all(|command| copy.apply(&command).is_ok())
         && rehearsed(copy).is_some_and(|end| damage(&end).is_none())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::test_support::played;
+
+    fn room(membership: &str, lines: &str) -> Simulation {
+        let start = format!(
+            "set gossip 1s; set topology complete; protocol mail over {membership}; new 4; run 100s"
+        );
+        played(&format!("{start}; {lines}").replace("; ", "\n"))
+    }
+
+    #[test]
+    fn verdicts_that_pass_are_no_outcome_and_those_that_stay_are_mutual() {
+        let split = "partition 8001,8002 | 8003,8004; run 60s; heal";
+        let [phi, swim] = ["phi", "swim"].map(|membership| room(membership, split));
+        assert_eq!(
+            [damage(&phi), damage(&swim)],
+            [Some(Damage::MutualVerdicts); 2]
+        );
+        assert_eq!(Outcome::of(&phi), None);
+        assert!(matches!(Outcome::of(&swim), Some(Outcome::Damaged(_, links)) if links.len() == 4));
+    }
+
+    #[test]
+    fn a_room_has_not_recovered_if_its_damage_comes_back() {
+        let links = "link 8004 8001; link 8004 8002; link 8004 8003";
+        let run = room(
+            "heartbeat",
+            &format!("kill 8004; run 30s; restart 8004; {links}; run 1s"),
+        );
+        assert_eq!((damage(&run), Outcome::of(&run)), (None, None));
+    }
+
+    #[test]
+    fn parts_that_find_each_other_are_no_outcome() {
+        let mut run = room("hyparview active 2", "new 4; run 30s");
+        let name = |node| run.directory().by_name(node);
+        let first = run.members().values().next().expect("a node");
+        let unlinks = first
+            .node
+            .peers()
+            .iter()
+            .map(|peer| Command::Unlink(name(first.node.id()), name(*peer)));
+        for command in Vec::from_iter(unlinks) {
+            run.apply(&command).expect("they are linked");
+        }
+        assert_eq!(
+            (damage(&run), Outcome::of(&run)),
+            (Some(Damage::Parts), None)
+        );
+    }
 }

@@ -11,7 +11,7 @@ use crate::command::{Statement, parse, statements};
 use crate::page::action::Travel;
 use crate::page::first_minute::path::{Path, Step};
 use crate::page::room::rounds::countdown;
-use crate::page::room::view::{ProtocolRate, RoomView};
+use crate::page::room::view::{ProtocolRate, RoomView, SpentOn};
 use crate::page::subject::actions::Actions;
 use crate::page::subject::following::Choice;
 use crate::page::subject::showcase::Progress;
@@ -118,14 +118,20 @@ impl Story {
             room.is_interactive && !subject.is_about_book() && run.doubt().is_some();
         room.chosen_protocol = run.chosen_protocol();
         let has_other_subject = run.is_about_members() || run.news_question() != Question::Books;
-        let costly = room.chosen_protocol.filter(|entry| {
-            has_other_subject || entry.layer == Layer::Membership && audience.is_none()
+        let costly = room.chosen_protocol.filter(|entry| match entry.layer {
+            _ if has_other_subject => true,
+            Layer::Membership => audience.is_none(),
+            Layer::Dissemination => entry.guide.goes_on.is_some(),
         });
         room.protocol_rate = costly.map(|entry| {
             let rate = run.network().rate(entry.layer);
             ProtocolRate {
                 title: entry.guide.title,
-                is_of_membership: entry.layer == Layer::Membership,
+                spent_on: match entry.layer {
+                    Layer::Membership => SpentOn::Members,
+                    Layer::Dissemination if has_other_subject => SpentOn::Data,
+                    Layer::Dissemination => SpentOn::Books,
+                },
                 messages: rate.messages,
                 bytes: rate.bytes,
             }

@@ -231,8 +231,6 @@ fn blames_rightly(model: &Model) -> bool {
 }
 
 /// Presses the button beside the reason of a stopped book on a copy of the run, and expects that all of whom it speaks get the book.
-///
-/// The heal beside "The room is still split" only promises to end the split.
 fn does_remedy_help(model: &Model) -> bool {
     let caption = model.caption();
     let (Some(followed), Some(Action::Room(RoomAction::Try(commands)))) = (
@@ -241,11 +239,7 @@ fn does_remedy_help(model: &Model) -> bool {
     ) else {
         return true;
     };
-    let is_about_stop = caption.rules[1] == "reason"
-        && caption.rules[0].starts_with("books::")
-        && !caption
-            .second_line
-            .starts_with("The room is still split, so");
+    let is_about_stop = caption.rules[1] == "reason" && caption.rules[0].starts_with("books::");
     let Some(stop) = followed.stop.as_ref().filter(|_| is_about_stop) else {
         return true;
     };

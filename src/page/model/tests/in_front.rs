@@ -557,7 +557,7 @@ fn sides_that_think_each_other_dead_are_offered_links() {
         tab.act(Action::Faults(FaultAction::Split));
         tab.give("run 25s");
         tab.give("book ada Kim; run 5s; heal; run 10s");
-        assert_eq!(offer(&tab).label, "Introduce them again", "{name}");
+        assert!(offer(&tab).label.starts_with("Link them"), "{name}");
     }
 }
 
@@ -662,6 +662,6 @@ fn an_overlay_that_has_fallen_apart_is_drawn_so_and_offered_no_kill() {
 fn a_room_with_riders_says_what_carries_them() {
     for name in ["piggyback", "swim", "memberlist"] {
         let said = settled(named(name)).model.caption().second_line;
-        assert!(said.contains("Books ride on"), "{said}");
+        assert!(said.contains("Piggyback carries the books, on"), "{said}");
     }
 }

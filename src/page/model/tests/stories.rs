@@ -4,12 +4,15 @@ use super::browser::Tab;
 use super::caption_laws::guest_of;
 use super::fits::{choose, named};
 use super::open;
+use crate::analysis::diagnosis::{Awaited, Lack, diagnose};
 use crate::analysis::joining::add_node_command;
+use crate::analysis::standing::Standing;
 use crate::message::NodeId;
 use crate::page::action::Action;
 use crate::page::faults::action::FaultAction;
 use crate::page::subject::action::FollowAction;
-use crate::page::subject::recovery::damage;
+use crate::page::subject::prospect::Prospects;
+use crate::page::subject::recovery::{damage, is_due};
 use crate::page::toolbar::action::RunAction;
 use crate::protocol::guide::entries;
 use crate::test_support::cases;
@@ -152,17 +155,124 @@ fn a_restarted_node_that_stays_dead_has_its_reason_and_no_remedy_that_wears_off(
 }
 
 #[test]
-fn a_book_that_stops_in_a_split_cluster_is_offered_the_heal_first() {
-    for protocol in ["swim", "phi", "hyparview"] {
-        let mut tab = room(protocol, 5, 0);
+fn one_button_brings_a_book_across_a_cluster_that_has_parted() {
+    for (protocol, label) in [
+        ("swim", "Heal, link them, and switch protocols"),
+        ("heartbeat", "Heal, link them, and switch protocols"),
+        ("phi", "Heal, and switch to a protocol that repairs"),
+        ("hyparview", "Heal, and let them join again"),
+    ] {
+        for is_healed in [false, true] {
+            let mut tab = room(protocol, 5, 0);
+            split(&mut tab);
+            tab.give("book leslie Kim; run 40 rounds");
+            assert_eq!(tab.model.caption().button.expect(protocol).label, label);
+            if is_healed {
+                tab.give("heal; run 20 rounds");
+            }
+
+            accept(&mut tab);
+            tab.give("run 40 rounds");
+            let run = tab.model.session.run();
+            assert!(
+                run.coverage().is_complete() && damage(run).is_none(),
+                "{protocol}, {is_healed}"
+            );
+        }
+    }
+}
+
+#[test]
+fn the_wall_is_the_whole_reason_only_if_the_owners_side_has_heard() {
+    let is_whole_reason = |lines| {
+        let mut tab = room("heartbeat", 5, 0);
         split(&mut tab);
-        tab.give("book leslie Kim; run 40 rounds");
+        tab.give(lines);
+        line(&tab).contains("each side spreads only what it has")
+    };
+    assert!(is_whole_reason("book leslie Kim; run 40 rounds"));
+    assert!(!is_whole_reason(
+        "loss 100%; book leslie Kim; run 1s; loss 0%; run 40 rounds"
+    ));
+}
+
+#[test]
+fn a_book_has_its_remedy_where_the_false_verdicts_have_none() {
+    let mut tab = room("heartbeat", 5, 0);
+    tab.give("run 60s; kill grace; book edsger Kim; run 40s; restart grace; run 20s");
+    assert!(line(&tab).contains("counts from 1 again"), "{}", line(&tab));
+    accept(&mut tab);
+    tab.give("run 60s");
+    assert!(tab.model.session.run().coverage().is_complete());
+}
+
+#[test]
+fn those_who_doubt_others_are_not_said_to_suspect_nothing() {
+    let mut tab = room("heartbeat", 5, 0);
+    split(&mut tab);
+    tab.give("run 40s");
+    assert!(line(&tab).contains(" trust"), "{}", line(&tab));
+}
+
+#[test]
+fn the_restart_stays_the_reason_after_a_later_repair() {
+    let mut tab = room("heartbeat", 5, 0);
+    tab.give("run 300 rounds; kill edsger; run 30 rounds; restart edsger; run 30 rounds; freeze ada; thaw ada; run 5 rounds");
+    assert!(line(&tab).contains("counts from 1 again"), "{}", line(&tab));
+}
+
+#[test]
+fn no_outcome_is_told_while_a_node_is_frozen_or_a_schedule_runs() {
+    for (lines, is_told) in [
+        ("", true),
+        ("freeze ada; ", false),
+        ("every 500s for 1s kill ada; ", false),
+    ] {
+        let mut tab = room("phi", 5, 0);
+        tab.give(&format!(
+            "{lines}freeze grace; run 1s; thaw grace; run 20 rounds"
+        ));
+        assert_eq!(is_due(tab.model.session.run()), is_told, "{lines}");
+    }
+}
+
+#[test]
+fn a_newcomer_is_no_recovery() {
+    let mut tab = room("swim", 5, 0);
+    tab.give("freeze grace; run 1s; thaw grace; run 20 rounds");
+    assert!(line(&tab).contains("recovered"), "{}", line(&tab));
+    tab.give("new jimmy; link jimmy ada; run 40 rounds");
+    assert!(!line(&tab).contains("recovered"), "{}", line(&tab));
+}
+
+#[test]
+fn an_overlay_has_not_settled_while_links_lead_to_the_dead() {
+    let mut tab = room("cyclon", 5, 0);
+    for (lines, is_settled) in [("kill grace", false), ("run 30 rounds", true)] {
+        tab.give(lines);
+        let standing = Standing::of(tab.model.session.run());
         assert_eq!(
-            tab.model.caption().button.expect(protocol).label,
-            "Heal the network",
-            "{protocol}"
+            (
+                standing.is_settled,
+                standing.headline.contains("to the dead")
+            ),
+            (is_settled, !is_settled)
         );
     }
+}
+
+#[test]
+fn the_dead_are_not_said_to_have_the_value() {
+    let mut tab = room("crdt", 5, 0);
+    tab.give("kill grace; book edsger Kim; run 10 rounds");
+    assert!(
+        tab.model
+            .caption()
+            .headline()
+            .contains("The living have the same value: 6 books."),
+        "{}",
+        tab.model.caption().headline()
+    );
 }
 
 #[test]
@@ -262,6 +372,40 @@ fn a_remedy_that_takes_several_steps_is_one_button() {
 }
 
 #[test]
+fn a_remedy_for_an_answer_or_a_newcomer_ends_the_fault_behind_the_first() {
+    for (protocol, lines) in [
+        ("crdt", "freeze edsger; isolate edsger; book ada Kim"),
+        (
+            "introducer",
+            "new jimmy; freeze ada; cut ada <-> jimmy; join jimmy ada",
+        ),
+    ] {
+        let mut tab = room(protocol, 5, 0);
+        tab.give(&format!("{lines}; run 10 rounds"));
+        assert_eq!(
+            tab.model.caption().button.expect(lines).label,
+            "End all faults",
+            "{}",
+            line(&tab)
+        );
+    }
+}
+
+#[test]
+fn each_finding_has_its_own_cure() {
+    let mut tab = room("scuttlebutt", 5, 0);
+    tab.give("freeze grace; kill edsger; book ada Kim; run 10 rounds");
+    let (run, ada) = (tab.model.session.run(), NodeId(8001));
+    let prospects = Prospects::default();
+    let findings = diagnose(run, Lack::Rumor(ada)).findings;
+    let cures = findings
+        .iter()
+        .map(|finding| prospects.cure(run, finding, &Awaited::BookOf(ada)));
+    let cures = Vec::from_iter(cures.flatten().map(|cure| cure.steps));
+    assert!(cures.len() == 2 && cures[0] != cures[1], "{cures:?}");
+}
+
+#[test]
 fn a_remedy_that_does_not_help_is_not_offered() {
     // After ten rounds the deletion is forgotten, so that a restart brings the book back instead.
     let mut tab =
@@ -348,6 +492,7 @@ fn the_meter_has_the_rate_of_a_protocol_whose_cost_is_not_that_of_a_book() {
         ["cyclon", "crdt", "phi", "fixed", "rumor"].map(rate),
         [Some(2.0), Some(1.0), Some(4.0), Some(0.0), None]
     );
+    assert!(rate("scuttlebutt") >= Some(1.0));
 }
 
 #[test]

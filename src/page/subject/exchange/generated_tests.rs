@@ -95,7 +95,7 @@ fn a_whole_flood_crosses_each_link_twice_except_those_of_its_tree() {
             continue;
         }
         assert!(
-            total.contains(&format!(": {} message", ends_of_links - nodes + 1)),
+            total.contains(&format!("has {} message", ends_of_links - nodes + 1)),
             "{lines}\n{total}"
         );
     }
