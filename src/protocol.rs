@@ -317,6 +317,11 @@ pub(crate) trait Protocol: Clone + fmt::Debug + Default {
         None
     }
 
+    /// Returns the count by which the node shows that it is alive, if it has one that begins again after a restart.
+    fn heartbeat(&self) -> Option<u32> {
+        None
+    }
+
     /// Returns the figure by which the node judges whether `about` is alive, in a few characters, if it has one.
     fn evidence(
         &self,
@@ -587,6 +592,11 @@ macro_rules! protocols {
                 /// Returns the figure by which the node judges whether `about` is alive, in a few characters, if it has one.
                 pub(crate) fn evidence(&self, about: NodeId, now: SimTime, choice: &ProtocolConfig, round: Span) -> Option<String> {
                     match self { $(Self::$name(state) => state.evidence(about, now, choice, round)),+ }
+                }
+
+                /// Returns the count by which the node shows that it is alive, if it has one that begins again after a restart.
+                pub(crate) fn heartbeat(&self) -> Option<u32> {
+                    match self { $(Self::$name(state) => state.heartbeat()),+ }
                 }
 
                 /// Returns whether the node will still send favourites even if nothing new arrives.

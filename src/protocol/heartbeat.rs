@@ -235,6 +235,10 @@ impl Protocol for State {
         Some(&self.members)
     }
 
+    fn heartbeat(&self) -> Option<u32> {
+        Some(self.beat)
+    }
+
     fn evidence(&self, about: NodeId, _: SimTime, _: &ProtocolConfig, _: Span) -> Option<String> {
         Some(format!("#{}", self.members.get(about)?.said.number))
     }

@@ -22,7 +22,7 @@ pub(crate) struct Cure {
 }
 
 impl Cure {
-    /// Returns a cure that has some steps among its own; `None` if the nodes go on waiting, or if the copies cannot tell.
+    /// Tries `steps`, and adds further ones until the nodes have what they await; `None` if none help, or if the copies cannot tell.
     pub(crate) fn of(
         run: &Simulation,
         nodes: &[NodeId],

@@ -125,11 +125,29 @@ pub(super) fn other_introducer(run: &Simulation, join: PendingJoin) -> Option<No
     Some(best)
 }
 
+/// Returns the number of running nodes in a node's list of members; `None` if it keeps no such list.
+pub(super) fn known_others(run: &Simulation, node: NodeId) -> Option<usize> {
+    let beliefs = run.members().get(node)?.node.membership().members()?.iter();
+    Some(
+        beliefs
+            .filter(|belief| run.status_of(belief.said.about) == Some(Status::Up))
+            .count(),
+    )
+}
+
+pub(super) fn running_others(run: &Simulation) -> usize {
+    run.members()
+        .values()
+        .filter(|member| member.status == Status::Up)
+        .count()
+        .saturating_sub(1)
+}
+
 /// A cluster whose nodes are meant to know all members, and have stopped learning of more.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Unformed {
     /// The node that knows the fewest.
-    node: NodeId,
+    pub node: NodeId,
     /// The number of running nodes that it knows, and the number that there are besides it.
     known: usize,
     others: usize,
@@ -150,14 +168,9 @@ impl Unformed {
             return None;
         }
 
-        let counts = running().filter_map(|(id, member)| {
-            let beliefs = member.node.membership().members()?.iter();
-            let of_running =
-                beliefs.filter(|belief| run.status_of(belief.said.about) == Some(Status::Up));
-            Some((of_running.count(), id))
-        });
+        let counts = running().filter_map(|(id, _)| Some((known_others(run, id)?, id)));
         let (known, node) = counts.min()?;
-        let others = running().count() - 1;
+        let others = running_others(run);
         // A node that knows nobody is a newcomer, which has a sentence of its own.
         (1..others).contains(&known).then_some(Self {
             node,

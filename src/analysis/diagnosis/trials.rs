@@ -1,5 +1,6 @@
 //! Trials on copies of a run: whether some commands bring nodes what they are waiting for.
 
+use super::joins::{known_others, running_others};
 use super::{Diagnosis, Lack, Outlook, diagnose};
 use crate::command::{Command, NodeRef, Target};
 use crate::message::{Liveness, NodeId};
@@ -27,6 +28,8 @@ pub(crate) enum Awaited {
     RightAnswer(Question),
     /// The answer to a request to join.
     Welcome,
+    /// A list of members that has all running nodes.
+    Members,
 }
 
 impl Awaited {
@@ -57,6 +60,9 @@ impl Awaited {
                 let is_right = |node| poll.reply(node).is_some_and(|reply| reply.is_right);
                 nodes.retain(|node| !poll.is_false_agreement() && !is_right(*node));
             }
+            Self::Members => {
+                nodes.retain(|node| known_others(run, *node) < Some(running_others(run)))
+            }
             Self::Welcome => {
                 nodes.retain(|node| run.pending_joins().any(|join| join.newcomer == *node));
             }
@@ -68,7 +74,9 @@ impl Awaited {
     fn diagnosis(&self, run: &Simulation) -> Diagnosis {
         match self {
             Self::BookOf(origin) | Self::NextBookOf(origin) => diagnose(run, Lack::Rumor(*origin)),
-            Self::Trust(_) | Self::RightAnswer(_) | Self::Welcome => Diagnosis::default(),
+            Self::Trust(_) | Self::RightAnswer(_) | Self::Welcome | Self::Members => {
+                Diagnosis::default()
+            }
         }
     }
 }
@@ -83,6 +91,12 @@ fn has_waned(run: &Simulation, doubt: &Doubt) -> bool {
             .and_then(|member| member.node.membership().members());
         view.is_some_and(|view| view.thinks(doubt.about, Liveness::Alive))
     })
+}
+
+fn is_hopeless(diagnosis: &Diagnosis, node: NodeId) -> bool {
+    diagnosis
+        .of(node)
+        .is_some_and(|finding| finding.outlook != Outlook::Open)
 }
 
 /// The copies of one run, with their common budget.
@@ -135,8 +149,10 @@ impl<'a> Trials<'a> {
                 if left.len() == nodes.len() {
                     return None;
                 }
-                // In a large room, the first node that they help has to stand for the others.
-                left.clear();
+                // In a large room, the first nodes that they help stand for all others that have no obstacle left.
+                diagnosis = self.awaited.diagnosis(&copy);
+                left.retain(|node| is_hopeless(&diagnosis, *node));
+                break;
             }
             if left.is_empty() {
                 break;
@@ -144,12 +160,7 @@ impl<'a> Trials<'a> {
 
             if round % ROUNDS_PER_DIAGNOSIS == 0 {
                 diagnosis = self.awaited.diagnosis(&copy);
-                let is_hopeless = |node: &NodeId| {
-                    diagnosis
-                        .of(*node)
-                        .is_some_and(|finding| finding.outlook != Outlook::Open)
-                };
-                if left.iter().all(is_hopeless) {
+                if left.iter().all(|node| is_hopeless(&diagnosis, *node)) {
                     break;
                 }
             }
@@ -162,5 +173,34 @@ impl<'a> Trials<'a> {
             diagnosis,
             copy,
         })
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::test_support::played;
+
+    #[test]
+    fn a_trial_that_ends_early_does_not_count_a_node_behind_another_obstacle_as_helped() {
+        let run = played(
+            "set gossip 1s\nprotocol anti-entropy over everyone\nnew 40\nfreeze 8001\nisolate 8040\nrun 1s",
+        );
+        let (awaited, all) = (
+            Awaited::BookOf(NodeId(8001)),
+            Vec::from_iter((8002..=8040).map(NodeId)),
+        );
+        let thaw = "thaw 8001".parse().unwrap();
+        let outcome = Trials::new(&run, &awaited, 400)
+            .try_out(&[thaw], &all)
+            .expect("it has helped some");
+        assert!(
+            !outcome
+                .helped
+                .iter()
+                .all(|node| outcome.copy.holds_newest(*node, NodeId(8001))),
+            "it has ended early"
+        );
+        assert_eq!(outcome.left, [NodeId(8040)]);
     }
 }

@@ -109,6 +109,17 @@ pub(super) fn for_finding(
     Some(Button::giving(label_of_steps(facts, &steps), commands))
 }
 
+/// Offers a remedy, if it has brought some nodes what they are waiting for, on a copy of the run.
+pub(super) fn tried(
+    facts: &Facts<'_>,
+    remedy: Remedy,
+    nodes: &[NodeId],
+    awaited: &Awaited,
+) -> Option<Button> {
+    let Cure { steps, commands } = facts.prospects.cure_by(facts.run, remedy, nodes, awaited)?;
+    Some(Button::giving(label_of_steps(facts, &steps), commands))
+}
+
 /// Offers the links or joins that reunite a room.
 pub(super) fn reunion(facts: &Facts<'_>, steps: &[Remedy]) -> Option<Button> {
     let commands = Vec::from_iter(steps.iter().flat_map(|step| step.commands(facts.run)));

@@ -23,20 +23,35 @@ pub(super) fn of_last_fault(facts: &Facts<'_>) -> Option<String> {
     sentence(facts).filter(|_| Impact::of(facts.run, command) != Some(Impact::Repair))
 }
 
-/// Returns what the protocol does to a restarted node, if that is anything special and such a node is thought to be dead.
+/// Returns what the protocol does to a restarted node, if one is thought dead because its new heartbeats are behind its old ones.
 pub(super) fn of_restart(facts: &Facts<'_>) -> Option<&'static str> {
-    let run = facts.run;
-    let restarted =
-        run.ids_where(|member| member.status == Status::Up && member.node.incarnation() > 0);
-    let is_restart = restarted
-        .into_iter()
-        .any(|node| run.doubt_about(node).count(Liveness::Dead) > 0);
-    running(facts.run.choice(), Layer::Membership)?
+    let effects = running(facts.run.choice(), Layer::Membership)?
         .guide
         .effects
-        .as_ref()?
-        .restart
-        .filter(|_| is_restart)
+        .as_ref()?;
+    effects.restart.filter(|_| is_behind_old_count(facts.run))
+}
+
+fn is_behind_old_count(run: &Simulation) -> bool {
+    let running = |id| {
+        run.members()
+            .get(id)
+            .filter(|member| member.status == Status::Up)
+    };
+    let judges = run
+        .members()
+        .values()
+        .filter(|member| member.status == Status::Up);
+    let beliefs = judges
+        .filter_map(|judge| judge.node.membership().members())
+        .flat_map(|view| view.iter());
+    beliefs
+        .filter(|belief| belief.said.is == Liveness::Dead)
+        .any(|belief| {
+            let beat =
+                running(belief.said.about).and_then(|member| member.node.membership().heartbeat());
+            beat.is_some_and(|beat| beat < belief.said.number)
+        })
 }
 
 /// Returns the sentence about the last action; `None` if the action says it all, or a protocol's scenario tells its effect.
@@ -126,4 +141,28 @@ fn is_unnoticed(run: &Simulation, dead: &[NodeId]) -> bool {
             && dead.iter().any(|node| run.can_tell(id, *node))
     });
     is_unaware && !protocol.is_custom && !protocol.is_connected
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::test_support::played;
+
+    #[test]
+    fn a_restart_is_blamed_only_until_the_new_count_has_passed_the_old() {
+        let room = "set gossip 1s; set topology complete; protocol mail over heartbeat fail 9 cleanup 1000; new 4; run 40s; kill 8004";
+        for (later, is_blamed) in [
+            ("run 20s", false),
+            ("run 20s; restart 8004; run 5s", true),
+            ("run 20s; restart 8004; isolate 8004; run 60s", false),
+        ] {
+            let run = played(&format!("{room}; {later}").replace("; ", "\n"));
+            assert_eq!(
+                run.doubt_about(NodeId(8004)).count(Liveness::Dead),
+                3,
+                "{later}"
+            );
+            assert_eq!(is_behind_old_count(&run), is_blamed, "{later}");
+        }
+    }
 }

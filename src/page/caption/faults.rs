@@ -71,10 +71,16 @@ fn obstacle(facts: &Facts<'_>, forecast: &Forecast, change: &Impact) -> Option<L
                 (*change == Impact::Repair).then(|| buttons::for_finding(facts, finding, &awaited));
             Some(line.button(remedy.flatten()))
         }
-        Fate::Unknown if lacks_rounds(facts.run) => Some(
-            Line::new("Without rounds, no book leaves by itself.")
-                .button(buttons::remedy(facts, Remedy::StartGossip)),
-        ),
+        Fate::Unknown if lacks_rounds(facts.run) => {
+            let running = facts.run.ids_where(|member| member.status == Status::Up);
+            let remedy = buttons::tried(
+                facts,
+                Remedy::StartGossip,
+                &running,
+                &Awaited::NextBookOf(forecast.origin),
+            );
+            Some(Line::new("Without rounds, no book leaves by itself.").button(remedy))
+        }
         Fate::Unknown | Fate::Arrives { .. } => None,
     }
 }

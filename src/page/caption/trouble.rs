@@ -295,5 +295,10 @@ pub(super) fn unformed_cluster(facts: &Facts<'_>, _: &Headline) -> Option<Line> 
     let unformed = facts.prospects.unformed(facts.run)?;
     let line = Line::new(whole(&unformed.brief(causes::wording(facts))))
         .also(["Only joins make a node known to all."]);
-    Some(line.button(buttons::remedy(facts, unformed.remedy)))
+    Some(line.button(buttons::tried(
+        facts,
+        unformed.remedy,
+        &[unformed.node],
+        &Awaited::Members,
+    )))
 }

@@ -5,7 +5,7 @@ use std::mem::{Discriminant, discriminant};
 use std::rc::Rc;
 
 use super::forecast::Forecast;
-use super::recovery::{Damage, Outcome, damage, reunion};
+use super::recovery::{Damage, Outcome, damage, reunion, verdict_count};
 use super::shortcuts::{Shortcut, shortcuts};
 use crate::analysis::diagnosis::blame::verified;
 use crate::analysis::diagnosis::joins::{Unformed, stranded};
@@ -115,6 +115,7 @@ pub(crate) struct Prospects {
     of_shortcuts: Latest<Vec<Shortcut>>,
     of_newcomers: Latest<Option<Finding>>,
     of_damage: Latest<Option<Damage>>,
+    of_verdicts: Latest<u64>,
     of_repair: Latest<Option<Outcome>>,
     of_cures: Latest<Rc<RefCell<Vec<Tried>>>>,
 }
@@ -123,7 +124,7 @@ pub(crate) struct Prospects {
 #[derive(Debug)]
 struct Tried {
     awaited: Awaited,
-    cause: Discriminant<Cause>,
+    cause: Option<Discriminant<Cause>>,
     first_node: NodeId,
     cure: Option<Cure>,
 }
@@ -186,25 +187,54 @@ impl Prospects {
         finding: &Finding,
         awaited: &Awaited,
     ) -> Option<Cure> {
-        let known = refreshed(&self.of_cures, run, rehearsal_period(run), |_| {
+        // The evidence of a cause grows with every loss, and does not change its cure.
+        self.tried(
+            run,
+            &finding.nodes,
+            awaited,
+            Some(discriminant(&finding.cause)),
+            || {
+                // While a membership protocol keeps the room apart, no other remedy gets a book across.
+                let is_book = matches!(awaited, Awaited::BookOf(_) | Awaited::NextBookOf(_));
+                let has_members = run.choice().about_membership().is_about_members();
+                let reunion = (is_book && has_members).then(|| reunion(run)).flatten();
+                reunion.or_else(|| Some(vec![finding.remedy(run)?]))
+            },
+        )
+    }
+
+    /// Returns the same for a trouble that has a remedy, but no finding.
+    pub(crate) fn cure_by(
+        &self,
+        run: &Simulation,
+        remedy: Remedy,
+        nodes: &[NodeId],
+        awaited: &Awaited,
+    ) -> Option<Cure> {
+        self.tried(run, nodes, awaited, None, || Some(vec![remedy]))
+    }
+
+    fn tried(
+        &self,
+        run: &Simulation,
+        nodes: &[NodeId],
+        awaited: &Awaited,
+        cause: Option<Discriminant<Cause>>,
+        first_steps: impl FnOnce() -> Option<Vec<Remedy>>,
+    ) -> Option<Cure> {
+        let known = refreshed(&self.of_cures, run, self.period_of_remedies(run), |_| {
             Rc::default()
         });
         let mut known = known.borrow_mut();
-        // The evidence of a cause grows with every loss, and does not change its cure.
-        let (cause, first_node) = (discriminant(&finding.cause), finding.nodes[0]);
+        let first_node = *nodes.first()?;
         let is_same =
             |it: &&Tried| (&it.awaited, it.cause, it.first_node) == (awaited, cause, first_node);
         if let Some(tried) = known.iter().find(is_same) {
             return tried.cure.clone();
         }
 
-        // While a membership protocol keeps the room apart, no other remedy gets a book across.
-        let is_book = matches!(awaited, Awaited::BookOf(_) | Awaited::NextBookOf(_));
-        let has_members = run.choice().about_membership().is_about_members();
-        let reunion = (is_book && has_members).then(|| reunion(run)).flatten();
-        let steps = reunion.or_else(|| Some(vec![finding.remedy(run)?]));
         let cure =
-            steps.and_then(|steps| Cure::of(run, &finding.nodes, awaited, steps, commands_of));
+            first_steps().and_then(|steps| Cure::of(run, nodes, awaited, steps, commands_of));
         known.push(Tried {
             awaited: awaited.clone(),
             cause,
@@ -212,6 +242,12 @@ impl Prospects {
             cure: cure.clone(),
         });
         cure
+    }
+
+    /// Returns a number that changes when a remedy has to be tried again: after some rounds, and when it would need other links.
+    fn period_of_remedies(&self, run: &Simulation) -> u64 {
+        rehearsal_period(run) << 32
+            | refreshed(&self.of_verdicts, run, half_rounds(run), verdict_count)
     }
 
     /// Returns what the last command changes for the next book.
@@ -245,7 +281,7 @@ impl Prospects {
         refreshed(
             &self.of_repair,
             run,
-            rehearsal_period(run) << 32 | state,
+            self.period_of_remedies(run) << 2 | state,
             Outcome::of,
         )
     }

@@ -113,6 +113,16 @@ fn verdicts(run: &Simulation) -> BTreeSet<(NodeId, NodeId)> {
     pairs
 }
 
+/// Returns the number of false verdicts, as far as a remedy could have a link for each pair.
+pub(super) fn verdict_count(run: &Simulation) -> u64 {
+    let is_examined = run.detects_failures() && run.members().len() <= NODES_MAX;
+    if is_examined {
+        verdicts(run).len().min(2 * REMEDY_MAX + 1) as u64
+    } else {
+        0
+    }
+}
+
 /// Returns the steps that reunite a room that would stay apart, with a heal if it is split; `None` if it needs none, or none help.
 pub(super) fn reunion(run: &Simulation) -> Option<Vec<Remedy>> {
     let mut healed = run.clone();

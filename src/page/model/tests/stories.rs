@@ -4,7 +4,7 @@ use super::browser::Tab;
 use super::caption_laws::guest_of;
 use super::fits::{choose, named};
 use super::open;
-use crate::analysis::diagnosis::{Awaited, Lack, diagnose};
+use crate::analysis::diagnosis::{Awaited, Lack, Remedy, diagnose};
 use crate::analysis::joining::add_node_command;
 use crate::analysis::standing::Standing;
 use crate::message::NodeId;
@@ -15,7 +15,7 @@ use crate::page::subject::prospect::Prospects;
 use crate::page::subject::recovery::{damage, is_due};
 use crate::page::toolbar::action::RunAction;
 use crate::protocol::guide::entries;
-use crate::test_support::cases;
+use crate::test_support::{cases, played};
 
 /// Opens a room of so many people under a protocol, and lets it settle.
 fn room(protocol: &str, people: usize, seed: u64) -> Tab {
@@ -219,6 +219,70 @@ fn the_restart_stays_the_reason_after_a_later_repair() {
     let mut tab = room("heartbeat", 5, 0);
     tab.give("run 300 rounds; kill edsger; run 30 rounds; restart edsger; run 30 rounds; freeze ada; thaw ada; run 5 rounds");
     assert!(line(&tab).contains("counts from 1 again"), "{}", line(&tab));
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn a_reunion_has_a_link_for_every_verdict_whenever_it_is_pressed() {
+    let mut presses = 0;
+    for rounds in 1..25 {
+        let mut tab = room("swim", 12, 0);
+        split(&mut tab);
+        tab.give("book leslie Kim; run 6 rounds");
+        // Without a command, the caption may keep what it has tried out.
+        for _ in 0..rounds {
+            tab.give("run 1 round");
+            tab.model.caption();
+        }
+        if tab
+            .model
+            .caption()
+            .button
+            .is_some_and(|button| button.label.contains("link them"))
+        {
+            accept(&mut tab);
+            tab.give("run 45 rounds");
+            assert_eq!(
+                damage(tab.model.session.run()),
+                None,
+                "after {rounds} rounds"
+            );
+            presses += 1;
+        }
+    }
+    assert!(presses > 10, "{presses}");
+}
+
+#[test]
+fn a_remedy_without_a_finding_is_tried_out_too() {
+    let is_offered = |lines: &str, remedy, awaited| {
+        let run = played(&lines.replace("; ", "\n"));
+        Prospects::default()
+            .cure_by(&run, remedy, &[NodeId(8003)], &awaited)
+            .is_some_and(|cure| cure.steps == [remedy])
+    };
+    for (more, helps) in [("run 1s", true), ("unlink 8002 8003", false)] {
+        let line = format!("set gossip off; set peers 0; set topology line; new 3; {more}");
+        assert_eq!(
+            is_offered(
+                &line,
+                Remedy::StartGossip,
+                Awaited::NextBookOf(NodeId(8001))
+            ),
+            helps,
+            "{more}"
+        );
+    }
+    for (more, helps) in [("run 1s", true), ("isolate 8003", false)] {
+        let ring = format!(
+            "set gossip 1s; set topology ring; protocol piggyback over swim; new 8; {more}"
+        );
+        assert_eq!(
+            is_offered(&ring, Remedy::JoinAll, Awaited::Members),
+            helps,
+            "{more}"
+        );
+    }
 }
 
 #[test]
