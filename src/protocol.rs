@@ -45,6 +45,7 @@ mod probing;
 mod question;
 mod reach;
 mod records;
+pub(crate) mod safeguard;
 pub(crate) mod script;
 mod seen;
 pub(crate) mod settings;

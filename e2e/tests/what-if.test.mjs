@@ -1,4 +1,4 @@
-// The view What if: one question, two rooms, and the runs with other seeds.
+// The view What if: one question, two rooms, and the charts of the danger and the price.
 
 import assert from "node:assert/strict";
 import { sideways } from "../support/accessibility.mjs";
@@ -23,15 +23,19 @@ import {
 
 const path = "?scenario=tell-a-few";
 const titles = (page) => page.locator(".what-if-panel h2").allInnerTexts();
-const hasAllRuns = (page) => button(page, "Open this run").waitFor();
+const hasAllRuns = (page) => page.locator(".value-chart.price").waitFor();
 
 test.inBothBuilds(
   "what if: a number in the rules leads to its question, and Undo takes back the change",
   async ({ newPage }) => {
     const page = await open(newPage, { path, reducedMotion: "reduce" });
-    await page.getByRole("combobox", { name: "Fanout" }).selectOption({ label: "What if…" });
-    await becomes(() => caption(page), /^With fanout 2, 2 of 16 never hear\. It saves 36 messages\. .*20 other seeds/);
+    await page.getByRole("combobox", { name: "Fanout" }).selectOption({ label: "Why 4?" });
+    await becomes(
+      () => caption(page),
+      /^With fanout 2, somebody is left out in \d+ of 20 runs, when one message in five/,
+    );
 
+    await page.getByRole("combobox", { name: "Its condition" }).selectOption({ label: "in your room as it is" });
     await page.getByRole("combobox", { name: "Its other value" }).selectOption({ label: "8" });
     await becomes(async () => (await titles(page)).slice(0, 2), ["Your room: fanout 4", "What if: fanout 8"]);
     await hasAllRuns(page);
@@ -45,7 +49,7 @@ test.inBothBuilds(
   },
 );
 
-test("what if: a click on a dot opens its run, also on a phone", async ({ newPage }) => {
+test("what if: a value of a chart opens one of its runs, by keyboard and on a phone", async ({ newPage }) => {
   const page = await open(newPage, { path, reducedMotion: "reduce", viewport: { width: 390, height: 844 } });
   await view(page, "What if");
   await hasAllRuns(page);
@@ -55,9 +59,10 @@ test("what if: a click on a dot opens its run, also on a phone", async ({ newPag
   assert.ok((await page.locator("#typed-change").boundingBox()).width > 200, "what is typed can be read");
   await page.keyboard.press("Escape");
 
-  // The first dot belongs to the first column.
-  const [x, y] = (await page.locator(".other-runs").getAttribute("d")).match(/[\d.]+/g).map(Number);
-  await page.locator(".what-if-chart svg").click({ position: { x, y } });
+  await page
+    .getByRole("region", { name: "The danger" })
+    .getByRole("button", { name: / with 1\. Open/ })
+    .press("Enter");
   await page.locator(".what-if").waitFor({ state: "detached" });
   assert.match((await commands(page)).join("\n"), /fanout 1\b/);
 });

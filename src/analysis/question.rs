@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use crate::base::english::{capital, counted, grouped, listed};
 use crate::base::text::printable;
+use crate::base::time::SimTime;
 use crate::draw::people::Colours;
 use crate::message::{BookId, Liveness, Mass, NodeId};
 use crate::protocol::script::values::brief;
@@ -94,6 +95,26 @@ pub(crate) struct Verdict {
     pub has_truth: bool,
     /// The answer, or the size of a set, to one decimal, if that is a number that fits beside a person.
     pub figure: Option<f64>,
+}
+
+/// Returns the earliest time after `since` at which a node has listed another again that it had forgotten as dead.
+pub(crate) fn relisted_since(run: &Simulation, about: NodeId, since: SimTime) -> Option<SimTime> {
+    let views = run
+        .members()
+        .values()
+        .filter_map(|member| member.node.membership().members());
+    views
+        .filter_map(|view| view.relisted_at(about))
+        .filter(|at| *at > since)
+        .min()
+}
+
+/// Says why that has happened.
+pub(crate) fn why_relisted(run: &Simulation, about: NodeId) -> String {
+    format!(
+        "{} is forgotten too early, and comes back from the others' lists.",
+        name(run, about)
+    )
 }
 
 impl Verdict {
@@ -338,7 +359,7 @@ fn about(run: &Simulation, nodes: &[NodeId], [one, many]: [&str; 2]) -> Option<S
 }
 
 /// Returns who thinks what of a node that is down or suspected.
-fn opinions(run: &Simulation, doubt: &Doubt) -> Vec<String> {
+pub(crate) fn opinions(run: &Simulation, doubt: &Doubt) -> Vec<String> {
     let name = name(run, doubt.about);
     let all = doubt.witnesses.len() + doubt.strangers.len();
     let is_unaware = |it: &Witness| it.is == Liveness::Alive && !it.has_taken_back;

@@ -17,6 +17,21 @@ pub(crate) struct Standing {
     pub is_settled: bool,
 }
 
+/// Returns the number of links from running nodes to those that have died or left.
+pub(crate) fn links_to_the_dead(run: &Simulation) -> usize {
+    let running = run
+        .members()
+        .values()
+        .filter(|member| member.status == Status::Up);
+    let peers = running.flat_map(|member| member.node.peers());
+    peers
+        .filter(|peer| {
+            run.status_of(**peer)
+                .is_none_or(|status| status == Status::Dead)
+        })
+        .count()
+}
+
 impl Standing {
     pub(crate) fn of(run: &Simulation) -> Self {
         if run.detects_failures() {
@@ -52,13 +67,7 @@ impl Standing {
                 .values()
                 .filter(|member| member.status == Status::Up)
         };
-        let peers = running().flat_map(|member| member.node.peers());
-        let to_the_dead = peers
-            .filter(|peer| {
-                run.status_of(**peer)
-                    .is_none_or(|status| status == Status::Dead)
-            })
-            .count();
+        let to_the_dead = links_to_the_dead(run);
         let links = &run.network().links;
         let connected = run
             .parts(|from, to| !links.is_cut(from, to))

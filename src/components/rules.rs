@@ -306,6 +306,7 @@ fn NumberField(
             </option>
         }
     });
+    let own = number.values.iter().find(|it| it.value == number.current);
     let values = number.values.clone();
     let label = number.label;
     let dispatch = dispatch.clone();
@@ -320,7 +321,9 @@ fn NumberField(
     html! {
         <select class="rule-value" ref={select} aria-label={number.label} {onchange}>
             { for options }
-            if *has_question { <option value="what-if">{ "What if…" }</option> }
+            if let Some(own) = own.filter(|_| *has_question) {
+                <option value="what-if">{ format!("Why {}?", own.words) }</option>
+            }
         </select>
     }
 }

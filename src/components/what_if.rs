@@ -1,4 +1,4 @@
-//! The view *What if*: the question as a sentence, the two rooms, and the chart of other seeds.
+//! The view *What if*: the question as a sentence, the two rooms, and the charts of the danger and the price.
 
 use std::rc::Rc;
 
@@ -20,10 +20,10 @@ use crate::page::stored_runs::RunList;
 use crate::page::what_if::action::WhatIfAction;
 use crate::page::what_if::shown::ShownRoom;
 use crate::page::what_if::view::{Values, WhatIfView};
-use dots::Dots;
+use charts::Charts;
 use race::RaceChart;
 
-mod dots;
+mod charts;
 mod race;
 
 #[derive(PartialEq, Properties)]
@@ -99,8 +99,8 @@ pub(crate) fn WhatIf(
                         <div class="what-if-panel" />
                         <div class="what-if-panel" />
                     }
-                    if view.seeds > 0 {
-                        <Dots act={&act} {view} />
+                    if view.has_series {
+                        <Charts act={&act} {view} />
                     }
                 </div>
             }
@@ -168,7 +168,7 @@ struct SentenceProps {
     view: Rc<WhatIfView>,
 }
 
-/// The question, with a menu for its subject and one for its value.
+/// The question, with menus for its subject, its value and its condition.
 #[component]
 fn Sentence(SentenceProps { act, view }: &SentenceProps) -> Html {
     let select = use_select_synced_to(view.subject.to_string());
@@ -189,7 +189,15 @@ fn Sentence(SentenceProps { act, view }: &SentenceProps) -> Html {
             <select id="what-if-subject" ref={select} aria-label="What to change" {onchange}>{ for groups }</select>
             if let Some(values) = &view.values {
                 <span>{ " were " }<ValueMenu key={key_of(view.subject)} {act} values={values.clone()} /></span>
-                <span>{ format!(" instead of {}?", bind_units_to_numbers(&values.own)) }</span>
+                <span>
+                    { format!(" instead of {}{}", bind_units_to_numbers(&values.own), if view.danger.is_some() { ", " } else { "?" }) }
+                </span>
+                if let Some((danger, is_staged)) = view.danger.clone() {
+                    <span class="what-if-condition">
+                        <ConditionMenu key={key_of(view.subject)} {act} {danger} {is_staged} />
+                        { "?" }
+                    </span>
+                }
             } else {
                 { "?" }
             }
@@ -229,6 +237,33 @@ fn ValueMenu(ValueMenuProps { act, values }: &ValueMenuProps) -> Html {
     }
 }
 
+#[derive(PartialEq, Properties)]
+struct ConditionMenuProps {
+    act: Callback<WhatIfAction>,
+    danger: AttrValue,
+    is_staged: bool,
+}
+
+#[component]
+fn ConditionMenu(
+    ConditionMenuProps {
+        act,
+        danger,
+        is_staged,
+    }: &ConditionMenuProps,
+) -> Html {
+    let chosen = usize::from(!is_staged);
+    let select = use_select_synced_to(chosen.to_string());
+    let onchange =
+        act.reform(|event: Event| WhatIfAction::Stage(target_selected_index(&event) == 0));
+    html! {
+        <select id="what-if-condition" ref={select} aria-label="Its condition" {onchange}>
+            { option(0, danger, chosen) }
+            { option(1, "in your room as it is", chosen) }
+        </select>
+    }
+}
+
 fn is_crowded(room: &ShownRoom) -> bool {
     room.snapshot.nodes.len() > PLANNED_MAX
 }
@@ -246,14 +281,20 @@ fn shown_room(room: &ShownRoom, side: Side, look: &PictureProps) -> Html {
     };
     html! {
         <section class="what-if-panel" aria-label={room.title.clone()}>
-            <h2 title={room.title.clone()}>{ &room.title }</h2>
+            <header>
+                <h2 title={room.title.clone()}>{ &room.title }</h2>
+                if !room.subtitle.is_empty() { <p class="what-if-note">{ bind_units_to_numbers(&room.subtitle) }</p> }
+            </header>
             <div class="what-if-picture" inert=true><PictureFrame {picture_props} room_view={&room.room} /></div>
             <p class="what-if-result">
                 <strong>{ &room.result.strong }</strong>
                 { " " }
                 { bind_units_to_numbers(&room.result.rest) }
             </p>
-            <p class="what-if-cost">{ bind_units_to_numbers(&room.cost) }</p>
+            <div class="what-if-details">
+                if !room.reason.is_empty() { <p>{ &room.reason }</p> }
+                <p class="what-if-cost">{ bind_units_to_numbers(&room.cost) }</p>
+            </div>
         </section>
     }
 }

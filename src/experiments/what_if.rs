@@ -30,6 +30,8 @@ pub(crate) struct Plan {
     /// The event to give at that time, if the room has none of its own.
     #[serde(with = "as_line")]
     pub added: Option<Command>,
+    /// No harm is counted, so a run among members may end as soon as all have got there.
+    pub is_brief: bool,
 }
 
 /// The runs of some rooms with other seeds, as far as they are done.
@@ -51,12 +53,13 @@ impl SeedSeries {
         }
     }
 
-    /// Returns how many of some rooms, and how many seeds, fit into the budget if each run takes so much work. Two rooms always stay.
-    pub(crate) fn within_budget(rooms: usize, work: u64) -> (usize, u64) {
+    /// Returns how many of some values, and how many seeds, fit into the budget if each value takes so much work for each seed. Two values
+    /// always stay.
+    pub(crate) fn within_budget(values: usize, work: u64) -> (usize, u64) {
         let runs = SERIES_WORK_MAX / work.max(1);
-        let rooms = rooms.min((runs / SEEDS).max(2) as usize);
-        let seeds = SEEDS.min(runs / rooms as u64);
-        (rooms, if seeds < SEEDS_MIN { 0 } else { seeds })
+        let values = values.min((runs / SEEDS).max(2) as usize);
+        let seeds = SEEDS.min(runs / values as u64);
+        (values, if seeds < SEEDS_MIN { 0 } else { seeds })
     }
 
     /// Returns the number of runs done, and the number of all.

@@ -12,6 +12,7 @@ use crate::runs::scenario::is_same_thing;
 use crate::simulation::recording::{Recording, TimedCommand};
 
 pub(crate) mod begin_again;
+pub(crate) mod calm_copy;
 pub(crate) mod replacing;
 pub(crate) mod replay;
 

@@ -1,8 +1,8 @@
 //! The view *What if*: the visitor's room beside the same room with one change.
 //!
-//! `premise` decides what is measured, `questions` lists what can be changed, and `pair` makes the two rooms. `inquiry` has them run by
-//! `experiments/what_if.rs`. `answer` puts the result into words, and `luck` sets it among the runs with other seeds. In a lesson, `race`
-//! shows the two rooms on the lesson's clock instead.
+//! `premise` decides what is measured, `questions` lists what can be changed, and `pair` makes the two rooms. For a number, `stage` makes
+//! them face its danger. `inquiry` has them run with many seeds by `experiments/what_if.rs`, and `answer` puts the `results` into words
+//! and `charts`. In a lesson, `race` shows the two rooms on the lesson's clock instead.
 
 use std::rc::Rc;
 
@@ -16,7 +16,6 @@ use crate::message::NodeId;
 use crate::page::action::{Action, View};
 use crate::page::caption::Caption;
 use crate::page::env::Stopwatch;
-use crate::page::experiments::action::SweepAction;
 use crate::page::feature::{Changed, Cx, Feature, Request, Work};
 use crate::page::feedback::echo::Echo;
 use crate::page::picture::frame_of;
@@ -24,8 +23,8 @@ use crate::page::remake::replacing::replace_run;
 use crate::page::remake::replay::{Replay, why_not_typed};
 use crate::page::remake::{Remade, replay};
 use crate::page::subject::following::Choice;
-use crate::page::what_if::action::{Axis, WhatIfAction};
-use crate::page::what_if::inquiry::Inquiry;
+use crate::page::what_if::action::WhatIfAction;
+use crate::page::what_if::inquiry::{Asked, Inquiry};
 use crate::page::what_if::premise::Premise;
 use crate::page::what_if::questions::{Question, questions};
 use crate::page::what_if::race::Race;
@@ -37,16 +36,19 @@ use crate::runs::trial::{Timetable, Trial};
 use crate::teaching::lesson::{Lesson, find_node};
 
 pub(crate) mod action;
-pub(crate) mod answer;
-pub(crate) mod inquiry;
-pub(crate) mod luck;
-pub(crate) mod pair;
+mod answer;
+pub(crate) mod charts;
+mod inquiry;
+mod outcome;
+mod pair;
 pub(crate) mod premise;
-pub(crate) mod questions;
+mod questions;
 pub(crate) mod race;
+mod results;
 pub(crate) mod shown;
-pub(crate) mod sweep;
+mod stage;
 pub(crate) mod view;
+mod wording;
 
 /// The time per frame for the two rooms of a race, in milliseconds.
 const RACE_BUDGET_MS: f64 = 10.0;
@@ -60,7 +62,6 @@ pub(crate) struct WhatIf {
     typed: String,
     /// Why they are no question.
     refusal: Option<String>,
-    axis: Option<Axis>,
     /// What the inquiry or the race was made from.
     source: Option<Source>,
     inquiry: Option<Inquiry>,
@@ -84,6 +85,7 @@ struct Wanted {
     run: RunId,
     subject: String,
     value: String,
+    is_staged: Option<bool>,
 }
 
 #[derive(PartialEq)]
@@ -97,8 +99,8 @@ struct Source {
 
 /// A run that is to become the visitor's. It runs first, to find out which commands it refuses.
 enum Opening {
-    /// The run of a dot, and the name of its variant.
-    Dot(Box<Measurement>, String),
+    /// A run of a chart, and the name of its variant.
+    OfChart(Box<Measurement>, String),
     /// The changed room, and the visitor's time.
     Change(Box<Trial>, SimTime),
 }
@@ -157,31 +159,23 @@ impl Feature for WhatIf {
             return !self.is_working();
         };
 
-        if inquiry.sides.readings().is_none() {
-            inquiry.sides.work(is_late);
-            let is_answered = inquiry.sides.readings().is_some();
-            if is_answered {
-                inquiry.plan_series();
-                if !cx.appearance.is_still {
-                    inquiry.sides.begin_replay();
-                }
-                let headline = inquiry.caption().headline();
-                cx.say(headline);
-            }
-            return is_answered;
-        }
-
+        let said = inquiry.caption().lead;
         if inquiry.sides.is_replaying() {
             inquiry.sides.replay(now_ms, is_late);
         }
-        if !inquiry.is_stopped && !inquiry.series.is_over() {
+        if !inquiry.is_stopped && inquiry.has_series_left() {
             cx.env.advance_job(&mut inquiry.series, is_late);
-            if inquiry.series.is_over() {
-                let verdict = inquiry.caption().second_line;
-                cx.say(verdict);
-            }
         }
-        !self.is_working()
+        let has_new_pictures = !inquiry.is_stopped && inquiry.work(is_late);
+        if has_new_pictures && !cx.appearance.is_still {
+            inquiry.sides.begin_replay();
+        }
+        let caption = inquiry.caption();
+        if caption.lead != said {
+            cx.say(format!("{} {}", caption.headline(), caption.second_line));
+            return true;
+        }
+        has_new_pictures || !self.is_working()
     }
 
     fn show_work(&mut self, _: bool, cx: &mut Cx<'_>) {
@@ -224,45 +218,48 @@ impl WhatIf {
             (WhatIfAction::Compare(other), _) => self.compare_with(other, cx),
             (WhatIfAction::Open, _) | (_, None) => {}
             (WhatIfAction::Type(lines), _) => self.type_change(&lines, cx),
-            (WhatIfAction::Ask(index), _) => {
-                self.ask_again(
-                    |inquiry| Some((index, inquiry.questions.get(index)?.first)),
-                    cx,
-                );
-            }
+            (WhatIfAction::Ask(index), _) => self.ask_again(
+                |inquiry| Some(Asked::first(index, inquiry.questions.get(index)?)),
+                cx,
+            ),
             (WhatIfAction::AskAbout(label), _) => {
                 self.ask_first_that(|question| question.label == Some(label), cx);
             }
             (WhatIfAction::Choose(variant), _) => {
                 self.ask_again(
                     |inquiry| {
-                        (variant < inquiry.question().variants.len())
-                            .then_some((inquiry.asked.0, variant))
+                        (variant < inquiry.question().variants.len()).then_some(Asked {
+                            variant,
+                            ..inquiry.asked
+                        })
                     },
                     cx,
                 );
             }
-            (WhatIfAction::Show(axis), _) => self.axis = Some(axis),
+            (WhatIfAction::Stage(is_staged), _) => self.ask_again(
+                |inquiry| {
+                    Some(Asked {
+                        is_staged: Some(is_staged),
+                        ..inquiry.asked
+                    })
+                },
+                cx,
+            ),
             (WhatIfAction::Run(is_running), Some(inquiry)) => inquiry.is_stopped = !is_running,
             (WhatIfAction::Replay, Some(inquiry)) => inquiry.sides.begin_replay(),
-            (WhatIfAction::OpenDot(piece), Some(inquiry)) => {
+            (WhatIfAction::OpenRun(piece), Some(inquiry)) => {
                 let name = inquiry.variant_of(piece).name.clone();
-                self.opening = Some(Opening::Dot(
+                self.opening = Some(Opening::OfChart(
                     Box::new(Measurement::of(inquiry.series.work.plan(piece))),
                     name,
                 ));
             }
             (WhatIfAction::Keep, Some(inquiry)) => {
                 let now = cx.session.run().now();
-                self.opening = inquiry
+                let trial = inquiry
                     .room_to_keep()
-                    .map(|room| Opening::Change(Box::new(Trial::of(room.clone())), now));
-            }
-            (WhatIfAction::Sweep, Some(inquiry)) => {
-                if let Some((text, gauge)) = inquiry.sweep(self.axis) {
-                    cx.act(Action::Sweep(SweepAction::Begin(text)));
-                    return cx.act(Action::Sweep(SweepAction::Show(gauge)));
-                }
+                    .map(|(pair, _)| Trial::of(pair.plans[1].room.clone()));
+                self.opening = trial.map(|trial| Opening::Change(Box::new(trial), now));
             }
         }
         cx.changed(Changed::WhatIf);
@@ -314,7 +311,7 @@ impl WhatIf {
         let view = self
             .inquiry
             .as_mut()?
-            .view(self.axis, cx.room, cx.snapshot.nodes.len());
+            .view(cx.room, cx.snapshot.nodes.len());
         Some(WhatIfView {
             typed: self.typed.clone(),
             refusal: self.refusal.clone(),
@@ -363,17 +360,23 @@ impl WhatIf {
                 .iter()
                 .position(|it| it.words == wanted.value)
         });
-        let asked = (
-            index.unwrap_or(first),
-            variant
+        let asked = Asked {
+            question: index.unwrap_or(first),
+            variant: variant
                 .filter(|variant| *variant != question.own)
                 .unwrap_or(question.first),
-        );
-        Inquiry::new(premise, questions, asked, earlier)
+            is_staged: index.and(wanted).and_then(|wanted| wanted.is_staged),
+        };
+        Inquiry::new(
+            premise,
+            questions,
+            asked,
+            earlier.map(|earlier| earlier.series),
+        )
     }
 
-    /// Asks another question about the same room. `pick` returns its index and that of its variant.
-    fn ask_again(&mut self, pick: impl FnOnce(&Inquiry) -> Option<(usize, usize)>, cx: &Cx<'_>) {
+    /// Asks another question about the same room.
+    fn ask_again(&mut self, pick: impl FnOnce(&Inquiry) -> Option<Asked>, cx: &Cx<'_>) {
         let Some(asked) = self.inquiry.as_ref().and_then(pick) else {
             return;
         };
@@ -382,8 +385,8 @@ impl WhatIf {
             run: cx.session.history.current().id,
             subject: inquiry.question().subject.clone(),
             value: inquiry.variant().words.clone(),
+            is_staged: asked.is_staged,
         });
-        self.axis = None;
         self.refusal = None;
     }
 
@@ -392,7 +395,7 @@ impl WhatIf {
         self.ask_again(
             |inquiry| {
                 let index = inquiry.questions.iter().position(fits)?;
-                Some((index, inquiry.questions[index].first))
+                Some(Asked::first(index, &inquiry.questions[index]))
             },
             cx,
         );
@@ -410,12 +413,12 @@ impl WhatIf {
         match checked {
             Ok(change) => {
                 self.refusal = None;
-                self.axis = None;
                 self.source = None;
                 self.wanted = Some(Wanted {
                     run: run.id,
                     subject: Question::typed(lines, change).subject,
                     value: String::new(),
+                    is_staged: None,
                 });
                 cx.changed(Changed::Run);
             }
@@ -505,11 +508,11 @@ impl WhatIf {
     fn go_on_opening(&mut self, is_late: &dyn Fn() -> bool, cx: &mut Cx<'_>) -> bool {
         let opening = &mut self.opening;
         let is_ready = in_slices(is_late, || match opening.as_mut()? {
-            Opening::Dot(measurement, _) => measurement.advance().map(drop),
+            Opening::OfChart(measurement, _) => measurement.advance().map(drop),
             Opening::Change(trial, now) => trial.advance(*now, &mut ()).then_some(()),
         });
         match is_ready.and_then(|()| opening.take()) {
-            Some(Opening::Dot(measurement, name)) => open_dot(&measurement, &name, cx),
+            Some(Opening::OfChart(measurement, name)) => open_run(&measurement, &name, cx),
             Some(Opening::Change(trial, now)) => self.keep_change(&trial, now, cx),
             None => return false,
         }
@@ -521,9 +524,12 @@ impl WhatIf {
         let Some(inquiry) = self.inquiry.take() else {
             return;
         };
+        let Some((pair, story)) = inquiry.room_to_keep() else {
+            return;
+        };
         let condition = inquiry.variant().condition();
-        let mut remade = remade(trial, now, cx.session.title.clone(), inquiry.story());
-        remade.left_out.extend_from_slice(inquiry.left_out());
+        let mut remade = remade(trial, now, cx.session.title.clone(), story);
+        remade.left_out.extend(pair.left_out);
 
         self.wanted = None;
         cx.show_view(cx.stage.room);
@@ -535,7 +541,7 @@ impl WhatIf {
 }
 
 /// Opens a run with another seed, at its event.
-fn open_dot(measurement: &Measurement, name: &str, cx: &mut Cx<'_>) {
+fn open_run(measurement: &Measurement, name: &str, cx: &mut Cx<'_>) {
     let story = format!(
         "One of the runs of What if: {name}, with seed {}.",
         measurement.plan.room.seed

@@ -27,6 +27,7 @@
 use std::rc::Rc;
 
 use super::guide::{Fit, Guide, Options, Purpose, TeachingScript, Wiring};
+use super::safeguard::Safeguard;
 use super::{
     Circumstances, Context, DrawKey, GossipDirection, KnownBook, Layer, NodeState, PacketKind,
     Protocol, ProtocolConfig, ProtocolInfo, ProtocolOption, Reach, Report, Retransmission, Routes,
@@ -134,6 +135,7 @@ impl Protocol for State {
             "my checksum",
         ],
         compares: true,
+        safeguards: &[Safeguard::ROUND],
         labels: &[
             "Direction",
             "Compares",

@@ -20,6 +20,7 @@
 
 use super::books::number_of_books;
 use super::guide::{Effects, Fit, Guide, Options, Purpose, Wiring};
+use super::safeguard::Safeguard;
 use super::{
     Answer, Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption,
     Question, Reach,
@@ -91,6 +92,7 @@ impl Protocol for State {
         ],
         rule_for_options,
         arrows: &["I have {}", "move by {}"],
+        safeguards: &[Safeguard::ROUND_OF_AVERAGE],
         labels: &["Partners"],
         patience: Some(|_, round| round),
         effects: Some(Effects {

@@ -36,6 +36,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use super::guide::{Effects, Fit, Guide, Options, Purpose, Wiring};
+use super::safeguard::Safeguard;
 use super::{
     Answer, Circumstances, Context, Layer, Mark, NodeState, PacketKind, Protocol, ProtocolConfig,
     ProtocolInfo, ProtocolOption, Question, Reach, Records, Retransmission, Routes, Verdict,
@@ -142,6 +143,7 @@ impl Protocol for State {
             "I have restarted",
             "welcome back",
         ],
+        safeguards: &[Safeguard::ROUND],
         labels: &["Data type", "Sends"],
         effects: Some(Effects {
             restart: None,

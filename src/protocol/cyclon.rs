@@ -20,6 +20,7 @@
 
 use super::guide::{Effects, Fit, Guide, Piece, Purpose, Wiring};
 use super::members::begin_with_peers;
+use super::safeguard::{CALM, HALF_CRASH, Number, Price, Quantity, Safeguard};
 use super::{
     Circumstances, Context, DrawKey, Mark, NodeState, PEERS_MAX, PacketKind, Peering, Protocol,
     ProtocolInfo, ProtocolOption, Reach, Report,
@@ -47,6 +48,20 @@ pub(crate) struct State {
     sent: Vec<NodeId>,
     shuffles: u64,
 }
+
+const SAFEGUARDS: &[Safeguard] = &[
+    Safeguard {
+        number: Number::InRules("view"),
+        subject: "the view",
+        named: ["a view of {}"; 3],
+        reason: "With more links, some are left when many nodes die.",
+        compared: [2, 5],
+        danger: HALF_CRASH.among(12),
+        harm: Quantity::Shortfall,
+        price: Price::Under(CALM.among(12), Quantity::Entries),
+    },
+    Safeguard::ROUND_OF_OVERLAY,
+];
 
 impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
@@ -96,28 +111,17 @@ impl Protocol for State {
             "Got an offer? Answer with a few of your own peers.",
             "Link to the nodes that you got, in place of those you gave.",
         ],
-        rules_with_numbers: &[
-            (
-                1,
-                &[
-                    Piece::Words("Each round, drop your oldest link. Offer that node "),
-                    Piece::Number("shuffle", &[1, 2, 3, 4, 8], [" link", " links"]),
-                    Piece::Words(", one to yourself."),
-                ],
-            ),
-            (
-                3,
-                &[
-                    Piece::Words(
-                        "Link to the nodes that you got, in place of those you gave. Keep ",
-                    ),
-                    Piece::Number("view", &[2, 3, 5, 8, 20], [" link", " links"]),
-                    Piece::Words(" at most."),
-                ],
-            ),
-        ],
+        rules_with_numbers: &[(
+            3,
+            &[
+                Piece::Words("Link to the nodes that you got, in place of those you gave. Keep "),
+                Piece::Number("view", &[2, 3, 5, 8, 20], [" link", " links"]),
+                Piece::Words(" at most."),
+            ],
+        )],
         unit: |_| "age",
         arrows: &["take {}", "take {}"],
+        safeguards: SAFEGUARDS,
         labels: &["View size", "Shuffle length"],
         effects: Some(Effects {
             restart: None,

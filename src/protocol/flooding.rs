@@ -9,12 +9,13 @@
 use std::rc::Rc;
 
 use super::guide::{Fit, Guide, Purpose, TeachingScript, Wiring};
+use super::safeguard::{Condition, Number, Price, Quantity, Safeguard};
 use super::{
     Circumstances, Context, Forwarding, PacketKind, Protocol, ProtocolConfig, ProtocolInfo, Reach,
     Report, Retransmission, Routes, Verdict,
 };
 use crate::message::{Message, NodeId, Packet};
-use crate::protocol::settings::{DEDUP, EXPIRE, FORWARD, VERSIONS};
+use crate::protocol::settings::{DEDUP, EXPIRE, FORWARD, GOSSIP, VERSIONS};
 
 /// The numbers of the rules in its guide.
 mod rule {
@@ -28,6 +29,91 @@ mod rule {
 /// The state, which is empty: the node's cache of seen messages is enough.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct State;
+
+/// A switch has the words of its rule.
+const SWITCH: Safeguard = Safeguard {
+    subject: "",
+    named: [""; 3],
+    compared: [0, 1],
+    ..Safeguard::ROUND
+};
+
+const SAFEGUARDS: &[Safeguard] = &[
+    Safeguard {
+        number: Number::Ttl,
+        subject: "the TTL",
+        named: ["TTL {}"; 3],
+        reason: "Spare hops let a book go round a dead node.",
+        compared: [2, 6],
+        danger: Condition::new(
+            "when a node crashes and nobody adds peers",
+            "set peers 0; run 2 rounds; kill 8002; book 8001 Gossip",
+        ),
+        harm: Quantity::Shortfall,
+        price: Price::Of(Quantity::Messages),
+    },
+    Safeguard::ROUND,
+    Safeguard {
+        number: Number::Switch(GOSSIP),
+        reason: "Rounds repeat a book for those who have missed it.",
+        danger: Condition::new(
+            "when a node is cut off for a moment",
+            "isolate 8003; book 8001 Gossip; gossip 8001; run 10s; heal",
+        ),
+        harm: Quantity::Shortfall,
+        price: Price::Of(Quantity::Messages),
+        ..SWITCH
+    },
+    Safeguard {
+        number: Number::Switch(FORWARD),
+        reason: "Otherwise only the owner's peers hear a book.",
+        danger: Condition::new("when nobody adds peers", "set peers 0; book 8001 Gossip"),
+        harm: Quantity::Shortfall,
+        price: Price::Of(Quantity::Messages),
+        ..SWITCH
+    },
+    Safeguard {
+        number: Number::Switch(DEDUP),
+        reason: "Without it, the copies of a book multiply in every loop.",
+        danger: Condition::new(
+            "when a book is told once, with TTL 4",
+            "set ttl 4; set gossip off; book 8001 Gossip; gossip 8001",
+        )
+        .among(12),
+        harm: Quantity::Copies,
+        price: Price::Unseen(
+            "A node has to remember the UUIDs that it has seen. That takes no messages.",
+        ),
+        ..SWITCH
+    },
+    Safeguard {
+        number: Number::Switch(EXPIRE),
+        reason: "The TTL is the second brake, for when the check of UUIDs fails.",
+        danger: Condition::new(
+            "when nobody checks UUIDs, with TTL 3",
+            "set ttl 3; set dedup off; set gossip off; book 8001 Gossip; gossip 8001",
+        )
+        .among(12),
+        harm: Quantity::Storm,
+        price: Price::Unseen(
+            "A TTL that is too low leaves distant nodes out. Ask about the TTL to see that.",
+        ),
+        ..SWITCH
+    },
+    Safeguard {
+        number: Number::Switch(VERSIONS),
+        reason: "Only its version says that a late book is the older one.",
+        danger: Condition::new(
+            "when a book overtakes an older one",
+            "run 3 rounds; set gossip off; run 10s; latency 9s; book 8001 Old; gossip 8001; latency 1s; book 8001 New; gossip 8001",
+        ),
+        harm: Quantity::Shortfall,
+        price: Price::Unseen(
+            "A version takes a few bytes in each message, and no further messages.",
+        ),
+        ..SWITCH
+    },
+];
 
 impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
@@ -74,6 +160,7 @@ impl Protocol for State {
         ],
         arrows: &["{}"],
         never_rests: true,
+        safeguards: SAFEGUARDS,
         ..Guide::DEFAULT
     };
 

@@ -50,6 +50,7 @@ use std::collections::BTreeSet;
 use super::guide::{Fit, Guide, Options, Piece, Purpose, TeachingScript, Wiring};
 use super::records::Received;
 use super::records::only_origin;
+use super::safeguard::{BOOK, Condition, Number, Price, Quantity, Safeguard};
 use super::{
     Circumstances, Context, Layer, Mark, NodeState, PacketKind, Profile, Protocol, ProtocolConfig,
     ProtocolInfo, ProtocolOption, ProtocolTimer, Reach, Records, Report, Retransmission, Routes,
@@ -111,6 +112,41 @@ pub(crate) struct State {
     unwanted: Vec<(NodeId, Id, u64)>,
     is_unsent: bool,
 }
+
+const SAFEGUARDS: &[Safeguard] = &[
+    Safeguard {
+        number: Number::InRules("degree"),
+        subject: "the mesh size",
+        named: ["a mesh of {}"; 3],
+        reason: "The mesh carries a book at once. Outside it, a book waits for the next round.",
+        compared: [2, 4],
+        danger: BOOK,
+        harm: Quantity::Time,
+        price: Price::Of(Quantity::Copies),
+    },
+    Safeguard {
+        number: Number::InRules("lazy"),
+        subject: "the number of lazy peers",
+        named: ["no lazy peers", "{} lazy peer", "{} lazy peers"],
+        reason: "Announcements bring a book to those whom the mesh has missed.",
+        compared: [1, 6],
+        danger: Condition::new(
+            "when half the messages are lost",
+            "run 12 rounds; loss 50%; book 8001 Gossip",
+        )
+        .among(12),
+        harm: Quantity::Shortfall,
+        price: Price::Of(Quantity::Messages),
+    },
+    Safeguard {
+        reason: "A node that the mesh has missed waits for the announcements of the next round.",
+        danger: Condition::new(
+            "when a node is cut off for 2 s",
+            "run 12 rounds; isolate 8003; book 8001 Gossip; run 2s; heal",
+        ),
+        ..Safeguard::ROUND_OF_RUMORS
+    },
+];
 
 impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
@@ -260,6 +296,7 @@ impl Protocol for State {
             "prune: leave my mesh",
             "no more copies",
         ],
+        safeguards: SAFEGUARDS,
         labels: &[
             "Decline copies",
             "Mesh size",

@@ -1,5 +1,6 @@
 //! What helps a person choose a protocol: its purpose, its rules, its scenario, and the timing that it needs.
 
+use super::safeguard::Safeguard;
 use super::{Dissemination, Layer, Membership, ProtocolConfig, ProtocolInfo};
 use crate::base::time::Span;
 use crate::message::Kind;
@@ -185,6 +186,8 @@ pub(crate) struct Guide {
     pub(crate) rule_for_options: fn(u8, Options<'_>) -> Option<&'static str>,
     /// The rules that hold numbers, each after its own number. Where other options change a rule, it has its plain words.
     pub(crate) rules_with_numbers: &'static [(u8, &'static [Piece])],
+    /// Why each of those numbers is there, and the round, and any other option that has a danger. The first is asked about first.
+    pub(crate) safeguards: &'static [Safeguard],
     /// Returns the title of its rules under some options, if they make it another protocol.
     pub(crate) title_for_options: fn(Options<'_>) -> Option<&'static str>,
     /// What each of its [packet kinds](ProtocolInfo::kinds) says, in plain words. `{}` stands for the contents, `{about}` for the node that
@@ -224,6 +227,7 @@ impl Guide {
         rules: &[],
         rule_for_options: |_, _| None,
         rules_with_numbers: &[],
+        safeguards: &[],
         title_for_options: |_| None,
         arrows: &[],
         unit: |_| VERSION,

@@ -26,6 +26,7 @@
 use super::guide::{Effects, Fit, Guide, Options, Piece, Purpose, ROUNDS, TeachingScript, Wiring};
 use super::members::begin_with_peers;
 use super::probing::alive;
+use super::safeguard::{CRASH, Condition, Number, Price, Quantity, Safeguard};
 use super::{
     Circumstances, Context, Layer, Mark, MemberView, NodeState, PacketKind, Protocol,
     ProtocolConfig, ProtocolInfo, ProtocolOption, Reach, Reason, Report,
@@ -54,6 +55,40 @@ pub(crate) struct State {
     /// Its own heartbeat.
     beat: u32,
 }
+
+const SAFEGUARDS: &[Safeguard] = &[
+    Safeguard {
+        number: Number::InRules("fail"),
+        subject: "the timeout",
+        named: [
+            "a timeout of {} rounds",
+            "a timeout of {} round",
+            "a timeout of {} rounds",
+        ],
+        reason: "A count travels by gossip, so even that of a living node stands still for a while.",
+        compared: [3, 14],
+        danger: Condition::new("in a calm room", "run 30 rounds"),
+        harm: Quantity::FalseVerdict,
+        price: Price::Under(CRASH, Quantity::Time),
+    },
+    Safeguard {
+        number: Number::InRules("cleanup"),
+        subject: "the time until cleanup",
+        named: [
+            "a cleanup after {} rounds",
+            "a cleanup after {} round",
+            "a cleanup after {} rounds",
+        ],
+        reason: "A node that is forgotten too early comes back from the others' lists.",
+        compared: [10, 1_000],
+        danger: CRASH,
+        harm: Quantity::Comeback,
+        price: Price::Unseen(
+            "A dead node only stays longer in every list. That takes memory, but no messages.",
+        ),
+    },
+    Safeguard::ROUND_OF_DETECTOR,
+];
 
 impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
@@ -128,6 +163,7 @@ impl Protocol for State {
         unit: |_| "count",
         arrows: &["my counts"],
         compares: true,
+        safeguards: SAFEGUARDS,
         labels: &[
             "Dead after",
             "Forgotten after",

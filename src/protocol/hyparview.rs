@@ -31,6 +31,7 @@
 //! - A peer travels in the format of a failure detector's opinion, with `"alive 0"` after its address. That adds 10 bytes for each peer.
 
 use super::guide::{Effects, Fit, Guide, NO_RULE, Options, Piece, Purpose, Wiring};
+use super::safeguard::{CALM, HALF_CRASH, Number, Price, Quantity, Safeguard};
 use super::{
     Circumstances, Context, DrawKey, Mark, NodeState, PacketKind, Protocol, ProtocolInfo,
     ProtocolOption, Reach, Report,
@@ -78,6 +79,30 @@ pub(crate) struct State {
     has_begun: bool,
     draws: u64,
 }
+
+const SAFEGUARDS: &[Safeguard] = &[
+    Safeguard {
+        number: Number::InRules("active"),
+        subject: "the number of peers",
+        named: ["no peers", "{} peer", "{} peers"],
+        reason: "More peers leave more ways round the dead.",
+        compared: [2, 5],
+        danger: HALF_CRASH.among(12),
+        harm: Quantity::Shortfall,
+        price: Price::Under(CALM.among(12), Quantity::Entries),
+    },
+    Safeguard {
+        number: Number::InRules("passive"),
+        subject: "the number of spares",
+        named: ["no spares", "{} spare", "{} spares"],
+        reason: "A spare takes the place of a dead peer.",
+        compared: [0, 12],
+        danger: HALF_CRASH.among(12),
+        harm: Quantity::Shortfall,
+        price: Price::Under(CALM.among(12), Quantity::Entries),
+    },
+    Safeguard::ROUND_OF_OVERLAY,
+];
 
 impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
@@ -143,7 +168,7 @@ impl Protocol for State {
                 Piece::Words("Accepting more than "),
                 Piece::Number("active", &[2, 3, 4, 5], [" peer", " peers"]),
                 Piece::Words("? Drop one, and keep it among "),
-                Piece::Number("passive", &[1, 3, 4, 12, 30], [" spare", " spares"]),
+                Piece::Number("passive", &[0, 1, 3, 4, 12, 30], [" spare", " spares"]),
                 Piece::Words("."),
             ],
         )],
@@ -160,6 +185,7 @@ impl Protocol for State {
             "my spares",
             "still there?",
         ],
+        safeguards: SAFEGUARDS,
         labels: &["Active view", "Passive view", "Rejoin"],
         needs_rounds: false,
         effects: Some(Effects {

@@ -4,6 +4,7 @@
 //! share p of all nodes, where p = 1 - e^(-f p).
 
 use super::guide::{Fit, Guide, OTHERS, Options, Piece, Purpose, TeachingScript, Wiring};
+use super::safeguard::{Condition, Number, Price, Quantity, Safeguard};
 use super::{
     Circumstances, Context, DrawKey, Protocol, ProtocolConfig, ProtocolInfo, ProtocolOption, Reach,
     Report, Retransmission, Routes, Verdict,
@@ -25,6 +26,20 @@ names! { draws: TARGETS }
 pub(crate) struct State {
     is_unsent: bool,
 }
+
+const SAFEGUARDS: &[Safeguard] = &[Safeguard {
+    number: Number::InRules("fanout"),
+    subject: "the fanout",
+    named: ["fanout {}"; 3],
+    reason: "Nobody tells a book twice, so each node needs several chances to hear it.",
+    compared: [2, 4],
+    danger: Condition::new(
+        "when one message in five is lost",
+        "run 12 rounds; loss 20%; book 8001 Gossip",
+    ),
+    harm: Quantity::Shortfall,
+    price: Price::Of(Quantity::Messages),
+}];
 
 impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
@@ -79,6 +94,7 @@ impl Protocol for State {
             ),
         ],
         rule_for_options,
+        safeguards: SAFEGUARDS,
         labels: &["Fanout"],
         needs_rounds: false,
         ..Guide::DEFAULT

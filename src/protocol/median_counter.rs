@@ -22,6 +22,7 @@
 //!   count a partner that has stopped spreading the rumor. safe_gossip counts both kinds of partner as having a lower counter.
 
 use super::guide::{Fit, Guide, NO_RULE, NO_UNIT, Piece, Purpose, Wiring};
+use super::safeguard::{Condition, Number, Price, Quantity, Safeguard};
 use super::{
     Circumstances, Context, Layer, Mark, NodeState, PacketKind, Protocol, ProtocolInfo,
     ProtocolOption, Reach, Report, Retransmission, Routes, Verdict,
@@ -65,6 +66,35 @@ struct Spreading {
 pub(crate) struct State {
     spreading: Vec<Spreading>,
 }
+
+const CUT_OFF: Condition = Condition::new(
+    "when a node is cut off for 6 rounds",
+    "run 12 rounds; book 8001 Gossip; isolate 8003; run 6 rounds; heal",
+);
+
+const SAFEGUARDS: &[Safeguard] = &[
+    Safeguard {
+        number: Number::InRules("cooling"),
+        subject: "the cooling",
+        named: ["no cooling rounds", "{} cooling round", "{} cooling rounds"],
+        reason: "The last rounds reach those who have been missed so far.",
+        compared: [1, 4],
+        danger: CUT_OFF,
+        harm: Quantity::Shortfall,
+        price: Price::Of(Quantity::Copies),
+    },
+    Safeguard {
+        number: Number::InRules("counter"),
+        subject: "the largest count",
+        named: ["a largest count of {}"; 3],
+        reason: "The count tells a node that most others have heard.",
+        compared: [2, 6],
+        danger: CUT_OFF,
+        harm: Quantity::Shortfall,
+        price: Price::Of(Quantity::Copies),
+    },
+    Safeguard::ROUND_OF_RUMORS,
+];
 
 impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
@@ -114,6 +144,7 @@ impl Protocol for State {
             ],
         )],
         arrows: &["what is new?", "that is new"],
+        safeguards: SAFEGUARDS,
         labels: &["Largest counter", "Cooling rounds", "Most rounds"],
         marks_rows: true,
         ..Guide::DEFAULT

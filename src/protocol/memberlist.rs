@@ -29,13 +29,12 @@
 //! - A node ignores an accusation that it has already refuted, as in memberlist. So an accuser that missed the refutation learns of it
 //!   only when it exchanges member lists with another node.
 
-use super::guide::{
-    Effects, Fit, Guide, NewsGossip, OTHERS, Options, Piece, Purpose, ROUNDS, Wiring,
-};
+use super::guide::{Effects, Fit, Guide, NewsGossip, Options, Piece, Purpose, ROUNDS, Wiring};
 use super::probing::{
     BroadcastQueue, FIRST_RELAY_SEQ_NO, Relays, Suspicions, Targets, alive, incarnation_of,
     local_health_fact, ping_target, scaled_by_log_n, scaled_rounds, suspicion_time,
 };
+use super::safeguard::{CRASH, Condition, Number, Price, Quantity, Safeguard};
 use super::{
     Circumstances, Context, DrawKey, Layer, Mark, MemberView, NodeState, PacketKind, Profile,
     Protocol, ProtocolInfo, ProtocolOption, Reach, Reason, Report,
@@ -124,6 +123,45 @@ struct DeadMember {
     /// Whether memberlist has forgotten it. Serf has not.
     is_reaped: bool,
 }
+
+const SAFEGUARDS: &[Safeguard] = &[
+    Safeguard {
+        number: Number::InRules("suspicion"),
+        subject: "the suspicion",
+        named: [
+            "a suspicion of {} rounds",
+            "a suspicion of {} round",
+            "a suspicion of {} rounds",
+        ],
+        reason: "A node that has only paused needs time to object.",
+        compared: [1, 10],
+        danger: Condition::new(
+            "when a node pauses for 5 rounds",
+            "run 10 rounds; freeze 8002; run 5 rounds; thaw 8002",
+        ),
+        harm: Quantity::FalseVerdict,
+        price: Price::Under(CRASH, Quantity::Time),
+    },
+    Safeguard {
+        number: Number::Other("exchange", &[0, 5_000, 10_000, 30_000]),
+        subject: "the time between push-pulls",
+        named: [
+            "no push-pull",
+            "a push-pull every {} ms",
+            "a push-pull every {} ms",
+        ],
+        reason: "A swap of whole lists corrects what gossip has missed.",
+        compared: [0, 5_000],
+        danger: Condition::new(
+            "after a split of 45 rounds",
+            "run 5 rounds; partition {half} | 8001; run 45 rounds; heal",
+        )
+        .among(12),
+        harm: Quantity::Shortfall,
+        price: Price::Of(Quantity::Bytes),
+    },
+    Safeguard::ROUND_OF_DETECTOR,
+];
 
 impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
@@ -235,27 +273,15 @@ impl Protocol for State {
             "Suspected yourself? Object: say that you are alive.",
             "A suspect that does not object in time is dead.",
         ],
-        rules_with_numbers: &[
-            (
-                2,
-                &[
-                    Piece::Words("No ack in time? Try TCP, and ask "),
-                    Piece::Number("helpers", &[1, 2, 3, 5], OTHERS),
-                    Piece::Words(" to ping it."),
-                ],
-            ),
-            (
-                6,
-                &[
-                    Piece::Words("A suspect has at least "),
-                    Piece::Number("suspicion", &[1, 2, 3, 4, 6, 10], ROUNDS),
-                    Piece::Here(|options, count| {
-                        scaled_rounds(options.number(SUSPICION_MULT), count)
-                    }),
-                    Piece::Words(" to object. Then it is dead."),
-                ],
-            ),
-        ],
+        rules_with_numbers: &[(
+            6,
+            &[
+                Piece::Words("A suspect has at least "),
+                Piece::Number("suspicion", &[1, 2, 3, 4, 6, 10], ROUNDS),
+                Piece::Here(|options, count| scaled_rounds(options.number(SUSPICION_MULT), count)),
+                Piece::Words(" to object. Then it is dead."),
+            ],
+        )],
         rule_for_options,
         unit: |_| "incarnation",
         arrows: &[
@@ -268,6 +294,7 @@ impl Protocol for State {
             "my list",
             "ping over TCP",
         ],
+        safeguards: SAFEGUARDS,
         labels: &[
             "Profile",
             "Probe timeout (ms)",

@@ -30,6 +30,7 @@ use std::collections::VecDeque;
 
 use super::guide::{self, Effects, Fit, Guide, NO_UNIT, Piece, Purpose, Wiring};
 use super::members::begin_with_peers;
+use super::safeguard::{CRASH, Condition, Number, Price, Quantity, Safeguard};
 use super::{
     Circumstances, Context, Layer, Mark, MemberView, NodeState, PacketKind, Peering, Protocol,
     ProtocolConfig, ProtocolInfo, ProtocolOption, Reach, Reason, Report, SuspicionHistory,
@@ -91,6 +92,23 @@ struct ArrivalHistory {
     deaths: Vec<(u32, Span)>,
 }
 
+const SAFEGUARDS: &[Safeguard] = &[
+    Safeguard {
+        number: Number::InRules("threshold"),
+        subject: "the threshold",
+        named: ["threshold {}"; 3],
+        reason: "A late heartbeat looks like the beginning of a crash.",
+        compared: [1, 16],
+        danger: Condition::new(
+            "when delays suddenly vary up to 2.6 s",
+            "run 10 rounds; latency uniform 100ms..2600ms",
+        ),
+        harm: Quantity::FalseVerdict,
+        price: Price::Under(CRASH, Quantity::Time),
+    },
+    Safeguard::ROUND_OF_DETECTOR,
+];
+
 impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
         name: "phi",
@@ -139,6 +157,7 @@ impl Protocol for State {
             (options.word(DISTRIBUTION) == DEADLINE).then_some("A fixed timeout")
         },
         arrows: &["heartbeat"],
+        safeguards: SAFEGUARDS,
         labels: &["Threshold", "Distribution", "Acceptable pause"],
         effects: Some(Effects {
             restart: None,

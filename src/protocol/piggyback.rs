@@ -21,6 +21,7 @@
 //! - memberlist's messages have no TTL. Here a favourite whose TTL is spent is stored, but not sent, so the node's card does not count it.
 
 use super::guide::{Fit, Guide, NO_UNIT, Options, Piece, Purpose, Wiring, gossip_retransmit_mult};
+use super::safeguard::{ALL_BOOKS, CALM, Number, Price, Quantity, Safeguard};
 use super::{
     Circumstances, Context, Mark, NodeState, Protocol, ProtocolConfig, ProtocolInfo,
     ProtocolOption, Reach, Report, Retransmission, Routes, Verdict,
@@ -49,6 +50,25 @@ pub(crate) struct State {
     /// News was waiting, and none of it fitted on the latest message.
     is_crowded_out: bool,
 }
+
+const SAFEGUARDS: &[Safeguard] = &[
+    Safeguard {
+        number: Number::InRules("budget"),
+        subject: "the size of a message",
+        named: ["{} bytes"; 3],
+        reason: "A larger message has room for more news at once.",
+        compared: [200, 1_400],
+        danger: ALL_BOOKS,
+        harm: Quantity::Time,
+        price: Price::Unseen(
+            "A real network splits a datagram of more than about 1,400 bytes, and loses it more often. This one does not.",
+        ),
+    },
+    Safeguard {
+        price: Price::Under(CALM, Quantity::Messages),
+        ..Safeguard::ROUND
+    },
+];
 
 impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
@@ -85,6 +105,7 @@ impl Protocol for State {
             ],
         )],
         rule_for_options,
+        safeguards: SAFEGUARDS,
         labels: &["Datagram (bytes)"],
         marks_rows: true,
         ..Guide::DEFAULT

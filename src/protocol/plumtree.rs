@@ -31,6 +31,7 @@ use super::guide::{Fit, Guide, NO_RULE, NO_UNIT, Piece, Purpose, TeachingScript,
 use super::reach::mentions;
 use super::records::Received;
 use super::records::only_origin;
+use super::safeguard::{BOOK, Condition, Number, Price, Quantity, Safeguard};
 use super::{
     Circumstances, Context, Layer, Mark, NodeState, PacketKind, Protocol, ProtocolConfig,
     ProtocolInfo, ProtocolOption, Reach, Records, Report, Retransmission, Routes, Verdict,
@@ -81,6 +82,22 @@ struct Missing {
     /// path.
     announced: Vec<(NodeId, u32)>,
 }
+
+const BROKEN_TREE: Condition = Condition::new(
+    "when a node of the tree dies",
+    "run 12 rounds; book 8001 First; run 10 rounds; kill 8002; run 1 rounds; book 8001 Gossip",
+);
+
+const SAFEGUARDS: &[Safeguard] = &[Safeguard {
+    number: Number::InRules("wait"),
+    subject: "the wait",
+    named: ["a wait of {} ms"; 3],
+    reason: "The book may still be on its way along the tree. Asking too early brings it twice.",
+    compared: [200, 3_000],
+    danger: BOOK,
+    harm: Quantity::Copies,
+    price: Price::Under(BROKEN_TREE.among(12), Quantity::Time),
+}];
 
 impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
@@ -141,6 +158,7 @@ impl Protocol for State {
             ],
         )],
         arrows: &["{}", "I have {}", "graft: send me {}", "prune: I had it"],
+        safeguards: SAFEGUARDS,
         labels: &["Wait (ms)", "Threshold"],
         needs_rounds: false,
         patience: Some(|config, _| {

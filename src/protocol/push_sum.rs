@@ -13,6 +13,7 @@
 
 use super::books::number_of_books;
 use super::guide::{Effects, Fit, Guide, Options, Purpose, Wiring};
+use super::safeguard::Safeguard;
 use super::{
     Answer, Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolInfo, ProtocolOption,
     Question, Reach,
@@ -85,6 +86,7 @@ impl Protocol for State {
         ],
         rule_for_options,
         arrows: &["half: sum {}, weight {weight}"],
+        safeguards: &[Safeguard::ROUND_OF_AVERAGE],
         labels: &["Silent after"],
         effects: Some(Effects {
             restart: Some("A restarted node begins again with a newly drawn number."),

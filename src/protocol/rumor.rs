@@ -26,6 +26,7 @@
 //!   For example, the favourites that an introducer gives to a newcomer have a TTL for only that one hop.
 
 use super::guide::{Fit, Guide, NO_RULE, Options, Piece, Purpose, TeachingScript, Wiring};
+use super::safeguard::{BOOK, Number, Price, Quantity, Safeguard};
 use super::{
     Circumstances, Context, DrawKey, GossipDirection, Layer, Mark, NodeState, PacketKind, Protocol,
     ProtocolConfig, ProtocolInfo, ProtocolOption, Reach, Report, Retransmission, Routes, Verdict,
@@ -79,6 +80,30 @@ pub(crate) struct State {
     /// In order of origin, at most one for each.
     hot: Vec<Hot>,
 }
+
+const SAFEGUARDS: &[Safeguard] = &[
+    Safeguard {
+        number: Number::InRules("counter"),
+        subject: "the counter",
+        named: ["a counter of {}"; 3],
+        reason: "A node that gives up early may never call the last ones.",
+        compared: [1, 6],
+        danger: BOOK,
+        harm: Quantity::Shortfall,
+        price: Price::Of(Quantity::Messages),
+    },
+    Safeguard {
+        number: Number::InRules("fanout"),
+        subject: "the fanout",
+        named: ["fanout {}"; 3],
+        reason: "More calls in a round spread a rumor sooner.",
+        compared: [1, 4],
+        danger: BOOK,
+        harm: Quantity::Time,
+        price: Price::Of(Quantity::Messages),
+    },
+    Safeguard::ROUND_OF_RUMORS,
+];
 
 impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
@@ -154,6 +179,7 @@ impl Protocol for State {
             "send me {}",
             "{}",
         ],
+        safeguards: SAFEGUARDS,
         labels: &[
             "Direction",
             "Loses interest by",

@@ -61,6 +61,8 @@ pub(crate) struct Absences {
     pub(super) alarms: Vec<(SimTime, NodeId)>,
     /// The times of those in which a living node was declared dead.
     false_deaths: Vec<SimTime>,
+    /// The times at which a node was declared dead that was only frozen or cut off.
+    deaths_of_absent: Vec<SimTime>,
     /// The time since which each node has been running without interruption.
     present_since: BTreeMap<NodeId, SimTime>,
     /// The end of the last cut, and the time at which no running node doubted another any more.
@@ -131,6 +133,13 @@ impl Absences {
                     self.false_deaths
                         .extend((*is == Liveness::Dead).then_some(at));
                 }
+                let absence = self.gone.get(about).map(|place| &self.all[*place]);
+                if is_alarm
+                    && *is == Liveness::Dead
+                    && absence.is_some_and(|it| it.way != Way::Killed)
+                {
+                    self.deaths_of_absent.push(at);
+                }
                 let doubters = self.doubts.entry(*about).or_default();
                 if *is == Liveness::Alive {
                     let withdrawn = doubters.remove(&node);
@@ -162,7 +171,7 @@ impl Absences {
     }
 
     /// Returns whether a running node suspects another one or thinks it dead.
-    fn is_any_doubted(&self) -> bool {
+    pub(crate) fn is_any_doubted(&self) -> bool {
         let is_there = |node: &NodeId| !self.gone.contains_key(node);
         let mut doubts = self.doubts.iter().filter(|(about, _)| is_there(about));
         doubts.any(|(_, doubters)| doubters.keys().any(is_there))
@@ -259,6 +268,11 @@ impl Absences {
     /// Returns the times at which a node declared a living one dead by itself.
     pub(crate) fn false_deaths(&self) -> &[SimTime] {
         &self.false_deaths
+    }
+
+    /// Returns the times at which a node declared one dead by itself that was only frozen or cut off.
+    pub(crate) fn deaths_of_absent(&self) -> &[SimTime] {
+        &self.deaths_of_absent
     }
 
     /// Returns the node that most others doubt; the first one if there are several.

@@ -61,7 +61,7 @@ impl Awaited {
                 nodes.retain(|node| !poll.is_false_agreement() && !is_right(*node));
             }
             Self::Members => {
-                nodes.retain(|node| known_others(run, *node) < Some(running_others(run)))
+                nodes.retain(|node| known_others(run, *node) < Some(running_others(run)));
             }
             Self::Welcome => {
                 nodes.retain(|node| run.pending_joins().any(|join| join.newcomer == *node));

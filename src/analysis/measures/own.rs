@@ -15,6 +15,8 @@ pub(crate) enum Focus {
     Agreement,
     /// The failure of this node.
     Crash(NodeId),
+    /// What nodes think of each other, while none of them dies.
+    Trust,
     /// The guesses of an average.
     Guesses,
     /// The lists of peers.

@@ -38,7 +38,7 @@ pub(super) fn RaceChart(RaceChartProps { race, titles }: &RaceChartProps) -> Htm
     });
 
     html! {
-        <section class="what-if-panel what-if-dots race-chart" aria-label="Both rooms over time">
+        <section class="what-if-panel race-chart" aria-label="Both rooms over time">
             <div class="what-if-chart-head">
                 <h2>{ "Have heard of " }<span translate="no">{ &race.book }</span></h2>
                 <p class="what-if-keys" aria-hidden="true">

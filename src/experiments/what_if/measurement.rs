@@ -4,14 +4,16 @@ use super::{Cost, Finding, Plan, Reading};
 use crate::analysis::detection::{Absences, Stage};
 use crate::analysis::measures::own::{Focus, Overlay, guess_error_ppm};
 use crate::analysis::news::{Audience, News};
+use crate::analysis::question::relisted_since;
+use crate::analysis::standing::links_to_the_dead;
 use crate::base::time::{SimTime, Span};
 use crate::command::Command;
-use crate::message::NodeId;
+use crate::message::{Liveness, NodeId};
 use crate::protocol::Question;
 use crate::runs::trial::{
     LOOKS, Observer, ROUNDS_MAX, Stop, Trial, is_all_right, is_telling, never_rests,
 };
-use crate::simulation::Simulation;
+use crate::simulation::{Simulation, Status};
 
 /// The fewest rounds over which steady traffic is counted.
 const COUNTED_ROUNDS: u64 = 2;
@@ -65,11 +67,19 @@ struct Watch {
     work_before: u64,
     /// The time since which all nodes are right.
     right_since: Option<SimTime>,
+    /// The time at which the failed node was first listed as alive again.
+    back_at: Option<SimTime>,
     /// The cost when the nodes stopped telling, unless they have begun again.
     told: Option<Cost>,
     /// The number of messages at the last look, and the last look at which it had grown.
     sent: u64,
     last_busy_look: u64,
+}
+
+impl Watch {
+    fn note_right(&mut self, now: SimTime, is_all_right: bool) {
+        self.right_since = self.right_since.or(Some(now)).filter(|_| is_all_right);
+    }
 }
 
 impl Measurement {
@@ -153,6 +163,7 @@ impl Measurement {
             since,
             looked_at: since,
             looks_max: ROUNDS_MAX * LOOKS,
+            right_since: (self.plan.focus == Focus::Trust).then_some(since),
             messages_before: run.network().tally().sent,
             bytes_before: run.network().tally_of_bytes().sent,
             work_before: run.work(),
@@ -181,8 +192,10 @@ impl Measurement {
         watch.looked_at = look_at;
         watch.looks += 1;
         // A command that is still to come may be the repair that news waits for.
-        if matches!(self.plan.focus, Focus::Book(_) | Focus::Agreement)
-            && !self.trial.to_come().is_empty()
+        if matches!(
+            self.plan.focus,
+            Focus::Book(_) | Focus::Agreement | Focus::Trust
+        ) && !self.trial.to_come().is_empty()
         {
             watch.looks_max = watch.looks + ROUNDS_MAX * LOOKS;
         }
@@ -197,6 +210,7 @@ impl Measurement {
             watch.last_busy_look = watch.looks;
         }
 
+        let is_counted = watch.looks.is_multiple_of(LOOKS) && watch.looks >= COUNTED_ROUNDS * LOOKS;
         let is_reached = match self.plan.focus {
             Focus::Book(_) => {
                 let Some(audience) = self.notes.book.and_then(|book| Audience::of(run, book))
@@ -212,10 +226,7 @@ impl Measurement {
                 audience.is_complete()
             }
             Focus::Agreement | Focus::Guesses => {
-                watch.right_since = watch
-                    .right_since
-                    .or(Some(run.now()))
-                    .filter(|_| is_all_right(run));
+                watch.note_right(run.now(), is_all_right(run));
                 let all_talk = Cost {
                     over: None,
                     ..self.traffic(watch)
@@ -228,12 +239,32 @@ impl Measurement {
                 watch.right_since.is_some() && self.plan.focus == Focus::Agreement
             }
             // False verdicts and degrees need the same time in every run.
-            Focus::Crash(_) | Focus::Peers => false,
+            Focus::Crash(node) => {
+                watch.back_at = watch
+                    .back_at
+                    .or_else(|| relisted_since(run, node, watch.since));
+                self.plan.is_brief
+                    && is_counted
+                    && self
+                        .finding(watch)
+                        .is_some_and(|finding| finding.missing() == 0)
+            }
+            Focus::Trust => {
+                watch.note_right(run.now(), !self.notes.absences.is_any_doubted());
+                self.plan.is_brief && watch.right_since.is_some()
+            }
+            Focus::Peers => {
+                watch.note_right(run.now(), links_to_the_dead(run) == 0);
+                self.plan.is_brief && watch.right_since.is_some()
+            }
         };
 
-        let is_counted = watch.looks.is_multiple_of(LOOKS) && watch.looks >= COUNTED_ROUNDS * LOOKS;
-        let has_cost =
-            watch.told.is_some() || is_counted && (never_rests(run) || !run.tells_favourites());
+        let is_about_members = matches!(
+            self.plan.focus,
+            Focus::Crash(_) | Focus::Trust | Focus::Peers
+        );
+        let has_cost = watch.told.is_some()
+            || is_counted && (is_about_members || never_rests(run) || !run.tells_favourites());
         let is_over = is_reached && has_cost || watch.looks >= watch.looks_max;
         is_over.then(|| {
             let cost = watch.told.unwrap_or_else(|| self.traffic(watch));
@@ -297,19 +328,69 @@ impl Measurement {
                 let (times, watchers) = failure.times(Stage::Dead);
                 (times.len(), watchers, times.last().copied())
             }
-            Focus::Peers => (overlay?.connected, overlay?.running, None),
+            Focus::Trust => {
+                let running = run.ids_where(|member| member.status == Status::Up);
+                let trusted = running
+                    .iter()
+                    .filter(|node| run.doubt_about(**node).count(Liveness::Dead) == 0);
+                // The last command is the repair.
+                let repaired_at = run.commands().last()?.moment.at.max(watch.since);
+                (
+                    trusted.count(),
+                    running.len(),
+                    watch.right_since.map(|at| at.since(repaired_at)),
+                )
+            }
+            Focus::Peers => {
+                let has_dead = !run
+                    .ids_where(|member| member.status == Status::Dead)
+                    .is_empty();
+                let time = watch
+                    .right_since
+                    .filter(|_| has_dead)
+                    .map(|at| at.since(watch.since));
+                (overlay?.connected, overlay?.running, time)
+            }
         };
 
-        let false_deaths = self.notes.absences.false_deaths().iter();
+        // Where a failure is measured, a verdict on a node that is frozen or cut off is right.
+        let absences = &self.notes.absences;
+        let of_absent = absences
+            .deaths_of_absent()
+            .iter()
+            .filter(|_| self.plan.focus == Focus::Trust);
+        let false_verdicts = absences
+            .false_deaths()
+            .iter()
+            .chain(of_absent)
+            .filter(|at| **at >= watch.since);
         (of > 0).then(|| Finding {
             reached,
             of,
             time: time.filter(|_| reached == of),
             is_final: watch.looks - watch.last_busy_look >= SILENT_ROUNDS * LOOKS
                 && self.trial.to_come().is_empty(),
-            false_verdicts: false_deaths.filter(|at| **at >= watch.since).count() as u64,
+            false_verdicts: false_verdicts.clone().count() as u64,
+            first_false_verdict: false_verdicts.min().map(|at| at.since(watch.since)),
+            comeback: watch.back_at.map(|at| at.since(watch.since)),
+            copies: self.notes.book.and_then(|book| book.messages(run)),
+            entries: entries(run),
             error_ppm: guess_error_ppm(run),
             overlay,
         })
     }
+}
+
+fn entries(run: &Simulation) -> (usize, usize) {
+    let running = run
+        .members()
+        .values()
+        .filter(|member| member.status == Status::Up);
+    running.fold((0, 0), |(entries, nodes), member| {
+        let membership = member.node.membership();
+        let listed = membership
+            .members()
+            .map_or(member.node.peers().len(), |view| view.iter().count());
+        (entries + listed + membership.spares().len(), nodes + 1)
+    })
 }

@@ -6,6 +6,7 @@ use crate::analysis::measures::own::Overlay;
 use crate::base::time::Span;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[expect(clippy::large_enum_variant, reason = "nearly every run is measured")]
 pub(crate) enum Reading {
     Measured(Finding, Cost),
     /// Duplicates multiplied without end.
@@ -21,16 +22,24 @@ pub(crate) enum Reading {
 /// The room's own measure at the end.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) struct Finding {
-    /// The nodes that have heard, are right, have noticed the crash, or are connected.
+    /// The nodes that have heard, are right, have noticed the crash, are taken for alive, or are connected.
     pub reached: usize,
     /// The nodes that should.
     pub of: usize,
-    /// The time until all of them had; `None` if they have not.
+    /// The time until all of them had; `None` if they have not. For peers, it is the time until no link led to the dead.
     pub time: Option<Span>,
     /// The room has fallen silent, so the others never will.
     pub is_final: bool,
-    /// How often a node declared a running one dead.
+    /// How often a node declared a living one dead.
     pub false_verdicts: u64,
+    /// The time until that first happened.
+    pub first_false_verdict: Option<Span>,
+    /// The time until the failed node was first listed as alive again.
+    pub comeback: Option<Span>,
+    /// The messages that have carried the book, if they can be counted.
+    pub copies: Option<u64>,
+    /// The entries in the lists of members, peers and spares of all running nodes, and the number of those nodes.
+    pub entries: (usize, usize),
     /// The error of the worst guess, in millionths.
     pub error_ppm: Option<u64>,
     pub overlay: Option<Overlay>,

@@ -43,8 +43,8 @@ fn is_behind_old_count(run: &Simulation) -> bool {
         .values()
         .filter(|member| member.status == Status::Up);
     let beliefs = judges
-        .filter_map(|judge| judge.node.membership().members())
-        .flat_map(|view| view.iter());
+        .filter_map(|judge| Some(judge.node.membership().members()?.iter()))
+        .flatten();
     beliefs
         .filter(|belief| belief.said.is == Liveness::Dead)
         .any(|belief| {

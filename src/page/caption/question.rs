@@ -5,7 +5,7 @@ use super::parts::{Button, Headline, Line, fitting_after};
 use super::{buttons, causes};
 use crate::analysis::caption;
 use crate::analysis::diagnosis::{Awaited, Barrier, Blockage, Cause, is_long_ago};
-use crate::analysis::question::QuestionView;
+use crate::analysis::question::{QuestionView, relisted_since, why_relisted};
 use crate::base::english::counted;
 use crate::base::time::{Span, clock_label};
 use crate::command::Command;
@@ -138,18 +138,8 @@ pub(super) fn ghost(facts: &Facts<'_>, _: &Headline) -> Option<Line> {
         .commands()
         .iter()
         .rfind(|given| matches!(given.command, Command::Kill(_)))?;
-    let mut views = run
-        .members()
-        .values()
-        .filter_map(|member| member.node.membership().members());
-    let is_back = views.any(|view| view.relisted_at(doubt.about) > Some(last_kill.moment.at));
-
-    let name = facts.name(doubt.about);
-    is_back.then(|| {
-        Line::new(format!(
-            "{name} is forgotten too early, and comes back from the others' lists."
-        ))
-    })
+    relisted_since(run, doubt.about, last_kill.moment.at)
+        .map(|_| Line::new(why_relisted(run, doubt.about)))
 }
 
 /// Tells who thinks what of a suspected node. Shortly after an action it stays silent, so that the action's effect is told first.

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use super::at_start;
 use super::begin_again::{fitted_config, link, protocol_commands, round_for, wired};
+use super::calm_copy::{Kept, calm_copy};
 use crate::base::time::{SimTime, Span};
 use crate::command::{Command, Moment, Nemesis, Setting, Statement, parse, statements};
 use crate::network::topology::Topology;
@@ -31,6 +32,8 @@ pub(crate) enum Change {
         index: usize,
         count: u32,
     },
+    /// A new room of so many nodes takes the place of one that no single command has made.
+    Crowd(usize),
     Shape {
         index: usize,
         shape: Topology,
@@ -70,7 +73,11 @@ impl Change {
                 Vec::from_iter(added.iter().map(|(_, command)| command.to_string())).join("; "),
             ),
             Self::Shape { shape, .. } => Some(Command::Set(Setting::Topology(*shape)).to_string()),
-            Self::Without(_) | Self::Size { .. } | Self::Protocol(_) | Self::Run(_) => None,
+            Self::Without(_)
+            | Self::Size { .. }
+            | Self::Crowd(_)
+            | Self::Protocol(_)
+            | Self::Run(_) => None,
         }
     }
 }
@@ -105,6 +112,12 @@ impl Replay {
                 if let Command::NewMany { count: size, .. } = &mut commands[index].command {
                     *size = count;
                 }
+            }
+            Change::Crowd(count) => {
+                *commands = calm_copy(old, room, count, Kept::Network)
+                    .0
+                    .recording()
+                    .commands
             }
             Change::Shape { index, shape } => {
                 let moment = commands[index].moment;

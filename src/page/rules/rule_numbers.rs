@@ -17,6 +17,9 @@ const ROUNDS_MS: [u64; 9] = [200, 500, 1_000, 2_000, 3_000, 6_000, 10_000, 30_00
 const TTLS: [u64; 9] = [1, 2, 3, 4, 5, 6, 8, 12, 20];
 const FANOUTS: [u32; 6] = [1, 2, 3, 4, 6, 8];
 
+pub(crate) const ROUND_LABEL: &str = "Length of a round";
+pub(crate) const TTL_LABEL: &str = "TTL";
+
 /// A number that the visitor can change.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct RuleNumber {
@@ -154,7 +157,7 @@ fn round(run: &Simulation) -> RuleNumber {
     let current = run.settings().gossip().unwrap_or_default().as_micros();
     RuleNumber::new(
         None,
-        "Length of a round",
+        ROUND_LABEL,
         current,
         &ROUNDS_MS.map(|ms| ms * 1_000),
         |micros| {
@@ -180,7 +183,7 @@ pub(crate) fn span_in_words(span: Span) -> String {
 }
 
 fn ttl(run: &Simulation) -> RuleNumber {
-    RuleNumber::new(None, "TTL", run.settings().ttl().into(), &TTLS, |ttl| {
+    RuleNumber::new(None, TTL_LABEL, run.settings().ttl().into(), &TTLS, |ttl| {
         Some((ttl.to_string(), set(TTL, ttl)))
     })
 }
@@ -209,7 +212,12 @@ fn pieces(run: &Simulation, entry: Entry, pieces: &[Piece]) -> Option<Vec<RulePi
 }
 
 /// Returns the number of the option with a word, if the protocol runs with that word.
-fn option_number(run: &Simulation, entry: Entry, word: &str, values: &[u32]) -> Option<RuleNumber> {
+pub(crate) fn option_number(
+    run: &Simulation,
+    entry: Entry,
+    word: &str,
+    values: &[u32],
+) -> Option<RuleNumber> {
     let index = entry.option_index(word)?;
     let (word_index, _) = run.choice().option(entry.layer, index);
     (entry.about.options[index].words[word_index] == word)

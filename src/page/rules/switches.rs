@@ -41,7 +41,7 @@ impl Rule {
     const MORE: [Self; 3] = [Self::Refute, Self::Peers, Self::RetryJoin];
 
     /// Returns its setting, and the value that switches it off.
-    fn setting(self) -> (SettingId, u64) {
+    pub(crate) fn setting(self) -> (SettingId, u64) {
         match self {
             Self::Rounds => (GOSSIP, 0),
             Self::Forward => (FORWARD, 1),

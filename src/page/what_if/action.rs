@@ -14,28 +14,15 @@ pub(crate) enum WhatIfAction {
     Choose(usize),
     /// Opens the view with the question about these typed commands.
     Type(String),
-    Show(Axis),
+    /// Asks under the danger of the number, or else in the room as it is.
+    Stage(bool),
     /// Stops the work, or goes on with it.
     Run(bool),
     Replay,
     /// Opens the run with this number in the series.
-    OpenDot(u64),
+    OpenRun(u64),
     /// Makes the changed room the visitor's own.
     Keep,
-    /// Starts a sweep over the question's values.
-    Sweep,
     /// Compares the open run with another.
     Compare(RunId),
-}
-
-/// What the height of a dot in *What if* stands for.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Axis {
-    Reached,
-    Error,
-    Time,
-    FalseVerdicts,
-    Spread,
-    Messages,
-    Bytes,
 }

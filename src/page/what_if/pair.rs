@@ -1,16 +1,18 @@
 //! The two rooms of a question, and the event from which both are measured.
 
 use super::premise::{Premise, lasting_failure};
+use super::stage::Stage;
 use crate::analysis::measures::own::Focus;
 use crate::base::time::{SimTime, seconds, tenths};
 use crate::command::Command;
 use crate::experiments::what_if::Plan;
+use crate::page::remake::calm_copy::{Kept, calm_copy};
 use crate::page::remake::named;
 use crate::page::remake::replay::{Change, Replay, with_round_of_race};
 use crate::page::rules::rule_numbers::span_in_words;
 use crate::runs::trial::Timetable;
+use crate::simulation::Status;
 use crate::simulation::recording::TimedCommand;
-use crate::simulation::{Simulation, Status};
 
 /// The most commands whose times in two runs are named.
 const MOVED_MAX: usize = 2;
@@ -30,9 +32,13 @@ pub(crate) struct Pair {
 impl Pair {
     pub(crate) fn of(premise: &Premise, change: &Change) -> Self {
         let Premise { plan, room, .. } = premise;
+        if let Change::Crowd(count) = change {
+            return Self::of_sizes(premise, *count);
+        }
         let mut replay = Replay::of(&plan.room, room, change);
         let other_event = match plan.focus {
             Focus::Book(_) | Focus::Crash(_) => added_event(premise, change, &replay),
+            Focus::Trust => None,
             Focus::Agreement | Focus::Guesses | Focus::Peers => {
                 other_start(plan, change, &replay.timetable)
             }
@@ -63,6 +69,36 @@ impl Pair {
             left_out: replay.left_out,
         }
     }
+
+    /// Returns two rooms in which a danger is staged, with the room's own value and with another.
+    pub(super) fn staged(premise: &Premise, stage: &Stage, changes: [&Change; 2]) -> Self {
+        Self::of_new_rooms(
+            changes.map(|change| stage.plan(change)),
+            stage.remark(premise),
+        )
+    }
+
+    fn of_sizes(premise: &Premise, count: usize) -> Self {
+        let plans = [premise.room.members().len(), count].map(|count| {
+            let (room, _) = calm_copy(&premise.plan.room, &premise.room, count, Kept::Network);
+            Premise::of(room.recording(), &room, premise.entry, None)
+                .expect("BUG: a calm room has all its nodes running")
+                .plan
+        });
+        let remark = "Both rooms are new. They have your protocols, settings, latency and loss, and the \
+                      links that the protocol usually gets.";
+        Self::of_new_rooms(plans, remark.to_owned())
+    }
+
+    fn of_new_rooms(plans: [Plan; 2], remark: String) -> Self {
+        Self {
+            plans,
+            counted: String::new(),
+            remarks: vec![remark],
+            our_change: None,
+            left_out: Vec::new(),
+        }
+    }
 }
 
 /// Returns a plan with a new book or crash, if the premise's event would not show what the change does.
@@ -77,13 +113,13 @@ fn added_event(premise: &Premise, change: &Change, replay: &Replay) -> Option<(P
                 .is_some_and(|repaired| since.is_none_or(|since| since >= repaired)) =>
         {
             let at = ours.commands[index].moment.at;
-            premise.with_added_event(Some(at), &[without_time(ours, at)])
+            premise.with_added_event(Some(at), &[ours.without_time(at)])
         }
         Change::Add(_) | Change::Run(_)
             if !premise.has_event_in(&replay.timetable)
                 || spoils_event(&premise.plan, &replay.timetable) =>
         {
-            premise.with_added_event(None, &[without_time(&replay.timetable, SimTime::MAX)])
+            premise.with_added_event(None, &[replay.timetable.without_time(SimTime::MAX)])
         }
         _ => None,
     }
@@ -93,26 +129,14 @@ fn added_event(premise: &Premise, change: &Change, replay: &Replay) -> Option<(P
 fn spoils_event(plan: &Plan, other: &Timetable) -> bool {
     match plan.focus {
         Focus::Book(owner) => {
-            without_time(other, plan.since.unwrap_or(SimTime::MAX)).status_of(owner)
+            other
+                .without_time(plan.since.unwrap_or(SimTime::MAX))
+                .status_of(owner)
                 != Some(Status::Up)
         }
         Focus::Crash(victim) => lasting_failure(other, victim) != plan.since,
-        Focus::Agreement | Focus::Guesses | Focus::Peers => false,
+        Focus::Agreement | Focus::Trust | Focus::Guesses | Focus::Peers => false,
     }
-}
-
-/// Returns a room after its commands up to an instant, without the time between them.
-pub(super) fn without_time(timetable: &Timetable, until: SimTime) -> Simulation {
-    let mut room = Simulation::new(timetable.seed);
-    for given in timetable
-        .commands
-        .iter()
-        .take_while(|given| given.moment.at <= until)
-    {
-        // The real run would refuse it too.
-        let _ = room.apply(&given.command);
-    }
-    room
 }
 
 /// Returns a plan that counts from the first news after the two rooms have parted. A fault may be over by the last command, and look

@@ -8,6 +8,7 @@ use crate::base::time::{SimTime, Span, tenths};
 use crate::command::{Command, Nemesis, NodeRef, Scope, Target};
 use crate::experiments::what_if::Plan;
 use crate::message::NodeId;
+use crate::network::LinkSetting;
 use crate::page::remake::replay::is_normal;
 use crate::page::room::favourite;
 use crate::protocol::guide::{Entry, Purpose, running};
@@ -48,6 +49,7 @@ impl Premise {
                 focus,
                 since,
                 added: None,
+                is_brief: false,
             },
             remark: since
                 .map(|at| counted_from(&room, focus, at))
@@ -59,6 +61,16 @@ impl Premise {
             (premise.plan, premise.remark) = premise.with_added_event(None, &[])?;
         }
         Some(premise)
+    }
+
+    /// Returns whether the visitor has given the room a fault or a loss.
+    pub(super) fn has_fault(&self) -> bool {
+        let is_loss = |command: &Command| matches!(command, Command::Links(setting @ LinkSetting::Loss(_), _) if !is_normal(setting));
+        self.plan
+            .room
+            .commands
+            .iter()
+            .any(|given| is_fault(&given.command) || is_loss(&given.command))
     }
 
     /// Returns whether a command is the room's own event: the pick or the crash that is measured.
@@ -136,6 +148,7 @@ impl Premise {
             focus,
             since: at,
             added: Some(command),
+            is_brief: false,
         };
         Some((
             plan,
@@ -209,6 +222,11 @@ fn event_of_room(
             _ => None,
         });
         let crash = crash.filter(|(node, at)| lasting_failure(timetable, *node) == Some(*at));
+        if let Some(at) = repaired_fault(commands, room)
+            .filter(|_| crash.is_none() && purpose == Some(Purpose::Detect))
+        {
+            return Some((Focus::Trust, Some(at)));
+        }
         // The first node is often the introducer.
         return Some(crash.map_or((Focus::Crash(second), None), |(node, at)| {
             (Focus::Crash(node), Some(at))
@@ -246,6 +264,19 @@ fn event_of_room(
             (Focus::Book(owner.unwrap_or(first)), None)
         }
     })
+}
+
+/// Returns the time of the latest pause or cut, if the room's last command has ended all of them.
+fn repaired_fault(commands: &[TimedCommand], room: &Simulation) -> Option<SimTime> {
+    let is_repair = matches!(
+        commands.last()?.command,
+        Command::Heal(_) | Command::Thaw(_)
+    );
+    let is_whole = room.network().links.cuts.is_empty()
+        && room.ids_where(|it| it.status == Status::Frozen).is_empty();
+    let fault = commands.iter().rfind(|given| is_fault(&given.command))?;
+    (is_repair && is_whole && is_still_telling(commands, fault.moment.at, room.round()))
+        .then_some(fault.moment.at)
 }
 
 /// Returns whether an event still tells how the room is: no later command has changed its rules, and no much later one has harmed it.
@@ -288,6 +319,9 @@ fn counted_from(room: &Simulation, focus: Focus, at: SimTime) -> String {
             name_of(room, owner)
         ),
         Focus::Crash(node) => format!("Counted from {}'s failure at {time}.", name_of(room, node)),
+        Focus::Trust => format!(
+            "False verdicts are counted from the fault at {time}, and the time from its end."
+        ),
         _ if at == SimTime::ZERO => "Counted from the start.".to_owned(),
         _ => format!(
             "Counted from the room's last command, at {time}; the time before that does not count."

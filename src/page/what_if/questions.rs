@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use super::pair::without_time;
 use super::premise::{Premise, is_fault, name_of};
 use crate::analysis::measures::own::Focus;
 use crate::base::english::counted;
@@ -16,12 +15,15 @@ use crate::network::topology::Topology;
 use crate::network::{Latency, LinkSetting, Loss};
 use crate::page::remake::begin_again::{FITTED_MAX, fitted_config};
 use crate::page::remake::replay::{Change, new_refusals};
-use crate::page::rules::rule_numbers::{RuleNumber, RuleNumbers, RulePiece, span_in_words};
+use crate::page::rules::rule_numbers::{
+    ROUND_LABEL, RuleNumber, RuleNumbers, RulePiece, TTL_LABEL, option_number, span_in_words,
+};
 use crate::page::rules::switches::Switches;
 use crate::protocol::Layer;
 use crate::protocol::guide::{Entry, Purpose, entries, running};
+use crate::protocol::safeguard::{Number, Safeguard};
 use crate::runs::trial::Timetable;
-use crate::simulation::{Simulation, Ways};
+use crate::simulation::Simulation;
 
 const LOSSES_PERCENT: [u32; 7] = [0, 5, 10, 20, 30, 50, 70];
 /// The loss that a room without any is asked about first.
@@ -57,6 +59,8 @@ pub(crate) struct Question {
     pub subject: String,
     /// The label of its number in the rules, if it has one.
     pub label: Option<&'static str>,
+    /// Why its number is there, if a protocol says so, and if the room is small enough to stage that.
+    pub safeguard: Option<&'static Safeguard>,
     /// In ascending order, if they have one.
     pub variants: Vec<Variant>,
     /// The indexes of the room's own variant, and of the one to ask about first.
@@ -115,6 +119,7 @@ impl Question {
             group,
             subject: subject.to_owned(),
             label: None,
+            safeguard: None,
             own: own_index,
             first: half.or(more).or(own_index.checked_sub(1))?,
             variants: sized.into_iter().map(|(_, variant)| variant).collect(),
@@ -127,6 +132,7 @@ impl Question {
             group,
             subject,
             label: None,
+            safeguard: None,
             variants,
             own: 0,
             first: 1,
@@ -146,7 +152,7 @@ impl Question {
 
     /// Returns the question about another run, which has a name like "run B"; `None` if the two have nothing in common to measure.
     pub(crate) fn of_run(premise: &Premise, name: &str, other: Timetable) -> Option<Self> {
-        let room = without_time(&other, SimTime::MAX);
+        let room = other.without_time(SimTime::MAX);
         let needs_node = matches!(premise.plan.focus, Focus::Book(_) | Focus::Crash(_))
             && !premise.has_event_in(&other);
         if room.news_question() != premise.room.news_question()
@@ -183,10 +189,28 @@ impl Question {
             group,
             subject,
             label: None,
+            safeguard: None,
             variants,
             own: 0,
             first: 1,
         }
+    }
+
+    /// Returns it with the danger of its number. `values` has the value of each variant.
+    fn guarded_by(mut self, safeguard: &'static Safeguard, values: &[u64]) -> Self {
+        let index_of = |value| {
+            values
+                .iter()
+                .position(|it| *it == value)
+                .filter(|index| *index != self.own)
+        };
+        self.first = safeguard
+            .compared
+            .into_iter()
+            .find_map(index_of)
+            .unwrap_or(self.first);
+        self.safeguard = Some(safeguard);
+        self
     }
 
     /// Returns whether it has values to choose from.
@@ -210,140 +234,150 @@ pub(crate) fn questions(premise: &Premise) -> (Vec<Question>, usize) {
             RulePiece::Number(number) => Some(number),
             RulePiece::Words(_) => None,
         });
-    let is_about_news = !matches!(premise.plan.focus, Focus::Crash(_) | Focus::Peers);
-    let of_news = [&numbers.fanout, &numbers.ttl].into_iter().flatten();
-
-    let mut all = Vec::from_iter(
-        in_rules
-            .chain(of_news.clone().filter(|_| is_about_news))
-            .filter_map(|number| of_number(RULES, number.label, number)),
+    let is_about_news = !matches!(
+        premise.plan.focus,
+        Focus::Crash(_) | Focus::Trust | Focus::Peers
     );
-    if let Some(ttl) = all
-        .iter_mut()
-        .find(|it| Some(it.label) == numbers.ttl.as_ref().map(|ttl| Some(ttl.label)))
+    let of_news = [&numbers.fanout, &numbers.ttl].into_iter().flatten();
+    let in_front = in_rules.chain(of_news.clone().filter(|_| is_about_news));
+
+    let mut all = Vec::from_iter(in_front.filter_map(|number| of_number(premise, RULES, number)));
+    let has_numbers = !all.is_empty();
+    let others = other_numbers(premise);
+    all.extend(
+        others
+            .iter()
+            .chain(&numbers.round)
+            .filter_map(|number| of_number(premise, RULES, number)),
+    );
+    let race = protocol(premise);
+    let main = premise
+        .entry
+        .and_then(|entry| entry.guide.safeguards.first());
+    let first = match all
+        .iter()
+        .position(|question| question.safeguard.is_some() && question.safeguard == main)
     {
-        ttl.first = short_ttl(room, &numbers)
-            .filter(|index| *index < ttl.own)
-            .unwrap_or(ttl.first);
-    }
-    let mut first = (!all.is_empty()).then_some(0);
-    all.extend(numbers.round.as_ref().and_then(round));
-    if let Some(race) = protocol(premise) {
-        // Protocols that repair differ most in what they send.
-        first = premise
-            .entry
-            .is_some_and(|it| it.guide.purpose == Purpose::Repair)
-            .then_some(all.len())
-            .or(first);
-        all.push(race);
-    }
-    let first = first.unwrap_or(all.len());
+        Some(index) if has_numbers => index,
+        _ if has_numbers => 0,
+        // Without a number of its own, a protocol is best seen beside another, or else under loss.
+        _ => all.len(),
+    };
+
+    all.extend(race);
     all.extend(loss(room));
     all.extend(latency(room));
     all.extend(faults(premise));
-    all.extend(size_and_shape(premise).into_iter().flatten());
+    all.extend(size(premise));
+    all.extend(shape(premise));
     if is_about_news {
-        all.extend(switches(room));
+        all.extend(switches(premise));
     } else {
-        // Where books only come along, their fanout and TTL change little but the cost.
-        all.extend(of_news.filter_map(|number| of_number(MORE, number.label, number)));
-    }
-    for mut question in other_options(room, &numbers) {
-        // A rule may hold the number of an option whose word is still to choose.
-        if all.iter().any(|other| other.subject == question.subject) {
-            question.subject = format!("the kind of {}", question.subject);
-        }
-        all.push(question);
+        all.extend(of_news.filter_map(|number| of_number(premise, MORE, number)));
     }
     (all, first)
 }
 
-/// Returns the index of the highest TTL that cannot take a flood across the room.
-fn short_ttl(room: &Simulation, numbers: &RuleNumbers) -> Option<usize> {
-    let hops = Ways::present(room).diameter(0);
-    let mut values = numbers.ttl.as_ref()?.values.iter();
-    values.rposition(|it| it.value < hops.into())
+/// Returns the safeguard that fits, of the protocol whose rules are in sight or else of the one for news.
+fn safeguard(
+    premise: &Premise,
+    fits: impl Fn(Entry, Number) -> bool,
+) -> Option<&'static Safeguard> {
+    let room = &premise.room;
+    let mut protocols = premise
+        .entry
+        .into_iter()
+        .chain(running(room.choice(), Layer::Dissemination));
+    let found = protocols.find_map(|entry| {
+        entry
+            .guide
+            .safeguards
+            .iter()
+            .find(|it| fits(entry, it.number))
+    });
+    found.filter(|_| room.members().len() <= FITTED_MAX)
 }
 
-fn of_number(group: &'static str, label: &str, number: &RuleNumber) -> Option<Question> {
-    let (subject, noun) = match label {
-        "Fanout" => ("the fanout".to_owned(), "fanout".to_owned()),
-        "TTL" => ("the TTL".to_owned(), "TTL".to_owned()),
-        _ => (format!("“{label}”"), format!("“{label}”")),
+/// Returns the options that have a danger, but no place in the rules.
+fn other_numbers(premise: &Premise) -> Vec<RuleNumber> {
+    let of_entry = |entry: Entry| {
+        entry
+            .guide
+            .safeguards
+            .iter()
+            .filter_map(move |safeguard| match safeguard.number {
+                Number::Other(word, values) => option_number(&premise.room, entry, word, values),
+                _ => None,
+            })
     };
+    premise.entry.into_iter().flat_map(of_entry).collect()
+}
+
+fn of_number(premise: &Premise, group: &'static str, number: &RuleNumber) -> Option<Question> {
+    let safeguard = safeguard(premise, |entry, guarded| match guarded {
+        Number::Round => number.label == ROUND_LABEL,
+        Number::Ttl => number.label == TTL_LABEL,
+        Number::InRules(word) | Number::Other(word, _) => {
+            entry
+                .option_index(word)
+                .map(|index| entry.guide.labels[index])
+                == Some(number.label)
+        }
+        Number::Switch(_) => false,
+    });
+    let quoted = [
+        format!("“{}”", number.label),
+        format!("“{}” {{}}", number.label),
+    ];
+    let (subject, named) = match (safeguard, number.label) {
+        (Some(safeguard), _) => (safeguard.subject, safeguard.named),
+        (None, ROUND_LABEL) => (Safeguard::ROUND.subject, Safeguard::ROUND.named),
+        (None, TTL_LABEL) => ("the TTL", ["TTL {}"; 3]),
+        (None, _) => (&*quoted[0], [&*quoted[1]; 3]),
+    };
+
     let sized = number.values.iter().map(|it| {
+        let name = named[it.value.min(2) as usize].replace("{}", &it.words);
         (
             it.value,
-            Variant::new(
-                it.words.clone(),
-                format!("{noun} {}", it.words),
-                Change::Set(it.command.clone()),
-            ),
+            Variant::new(it.words.clone(), name, Change::Set(it.command.clone())),
         )
     });
-    Some(Question {
+    let question = Question {
         label: Some(number.label),
-        ..Question::of_sizes(group, &subject, sized.collect(), number.current)?
+        ..Question::of_sizes(group, subject, sized.collect(), number.current)?
+    };
+    Some(match safeguard {
+        Some(safeguard) => question.guarded_by(
+            safeguard,
+            &Vec::from_iter(number.values.iter().map(|it| it.value)),
+        ),
+        None => question,
     })
 }
 
-fn round(number: &RuleNumber) -> Option<Question> {
-    let mut question = of_number(RULES, number.label, number)?;
-    question.subject = "a round".to_owned();
-    for (variant, value) in question.variants.iter_mut().zip(&number.values) {
-        variant.name = match value.value {
-            0 => "no rounds".to_owned(),
-            _ => format!("rounds of {}", value.words),
-        };
-    }
-    Some(question)
-}
-
-/// Returns the protocol's options that no rule holds.
-fn other_options(room: &Simulation, numbers: &RuleNumbers) -> Vec<Question> {
-    let keeps_protocols = |field: &&RuleNumber| {
-        let mut commands = field.values.iter().map(|value| &value.command);
-        commands.all(|command| matches!(command, Command::Protocol(config) if config.numbers() == room.choice().numbers()))
-    };
-    let mut all = Vec::new();
-    for option in &numbers.more {
-        for (index, field) in option
-            .fields
-            .iter()
-            .enumerate()
-            .filter(|(_, field)| keeps_protocols(field))
-        {
-            let label = if index == 0 {
-                option.label.to_owned()
-            } else {
-                format!("{} {}", option.label, field.label)
-            };
-            all.extend(of_number(MORE, &label, field));
-        }
-    }
-    all
-}
-
-fn switches(room: &Simulation) -> Vec<Question> {
+fn switches(premise: &Premise) -> Vec<Question> {
+    let room = &premise.room;
     let Some(switches) = Switches::of(room, None, None) else {
         return Vec::new();
     };
-    let questions = switches
-        .numbered
-        .iter()
-        .chain(&switches.more)
-        .filter_map(|switch| {
-            let subject = format!("“{}”", switch.rule.label());
-            let variants = [switch.is_on, !switch.is_on].map(|is_on| {
-                let words = if is_on { "on" } else { "off" };
-                Variant::new(
-                    words.to_owned(),
-                    format!("{subject} {words}"),
-                    Change::Set(switch.rule.command(room, is_on)),
-                )
-            });
-            Question::of_choices(MORE, subject, variants.into())
+    let questions = switches.numbered.iter().filter_map(|switch| {
+        let subject = format!("“{}”", switch.rule.label());
+        let variants = [switch.is_on, !switch.is_on].map(|is_on| {
+            let words = if is_on { "on" } else { "off" };
+            Variant::new(
+                words.to_owned(),
+                format!("{subject} {words}"),
+                Change::Set(switch.rule.command(room, is_on)),
+            )
         });
+        Some(Question {
+            safeguard: safeguard(premise, |_, guarded| {
+                guarded == Number::Switch(switch.rule.setting().0)
+            }),
+            ..Question::of_choices(MORE, subject, variants.into())?
+        })
+    });
     questions.collect()
 }
 
@@ -352,13 +386,13 @@ fn protocol(premise: &Premise) -> Option<Question> {
     let room = &premise.room;
     let count = room.members().len();
     let layer = match premise.plan.focus {
-        Focus::Crash(_) | Focus::Peers => Layer::Membership,
+        Focus::Crash(_) | Focus::Trust | Focus::Peers => Layer::Membership,
         _ => Layer::Dissemination,
     };
     let own = running(room.choice(), layer)
         .filter(|_| count <= FITTED_MAX && !room.choice().about().is_custom)?;
     let is_rival = |entry: &Entry| match premise.plan.focus {
-        Focus::Crash(_) => entry.guide.purpose == Purpose::Detect,
+        Focus::Crash(_) | Focus::Trust => entry.guide.purpose == Purpose::Detect,
         Focus::Peers => {
             entry.guide.purpose == Purpose::Connect
                 && !fitted_config(*entry, count).knows_everybody()
@@ -520,53 +554,57 @@ fn fault_in_words(room: &Simulation, command: &Command) -> [String; 2] {
     }
 }
 
-/// Returns the questions of a room that one `new COUNT` has made.
-fn size_and_shape(premise: &Premise) -> [Option<Question>; 2] {
-    let Premise { plan, room, .. } = premise;
+/// Returns the `new COUNT` that has made a room, if one has: its index, its count, and whether its nodes join.
+fn crowd(timetable: &Timetable) -> Option<(usize, u32, bool)> {
+    // One node may come first, as the introducer.
     let mut crowds =
-        plan.room
+        timetable
             .commands
             .iter()
             .enumerate()
             .filter_map(|(index, given)| match &given.command {
-                Command::NewMany { count, join } => Some((index, *count, join.is_some())),
+                Command::NewMany { count, join } if *count > 1 => {
+                    Some((index, *count, join.is_some()))
+                }
                 _ => None,
             });
-    // One node may come first, as the introducer.
-    let Some((index, own, is_joining)) = crowds.clone().rfind(|(_, count, _)| *count > 1) else {
-        return [None, None];
-    };
-    if crowds.any(|(other, count, _)| other != index && count > 1) {
-        return [None, None];
-    }
+    crowds.next().filter(|_| crowds.next().is_none())
+}
 
-    let is_possible = |change| new_refusals(&plan.room, room, &change).is_empty();
-    let others = room.members().len().saturating_sub(own as usize) as u32;
-    let sized = |count: u32| {
-        let all = u64::from(count + others);
-        (
-            all,
-            Variant::new(
-                all.to_string(),
-                counted(all, "node"),
-                Change::Size { index, count },
-            ),
-        )
+/// Varies that command, if it has made nearly all nodes. Any other room is made anew in each size.
+fn size(premise: &Premise) -> Option<Question> {
+    let Premise { plan, room, .. } = premise;
+    let own = room.members().len() as u32;
+    let crowd =
+        crowd(&plan.room).filter(|(_, count, _)| (own.saturating_sub(1)..=own).contains(count));
+    let change = |size: u32| match crowd {
+        Some((index, count, _)) => Change::Size {
+            index,
+            count: size + count - own,
+        },
+        None => Change::Crowd(size as usize),
     };
-    let counts = SIZES
+    let is_possible = |size: &u32| {
+        *size > own || crowd.is_none() || new_refusals(&plan.room, room, &change(*size)).is_empty()
+    };
+
+    let sizes = [own]
         .into_iter()
-        .filter_map(|size| size.checked_sub(others))
-        .filter(|count| *count > 1);
-    let possible = counts.filter(|count| {
-        *count > own
-            || is_possible(Change::Size {
-                index,
-                count: *count,
-            })
+        .chain(SIZES.into_iter().filter(is_possible));
+    let sized = sizes.map(|size| {
+        (
+            size.into(),
+            Variant::new(size.to_string(), counted(size.into(), "node"), change(size)),
+        )
     });
-    let sizes = Vec::from_iter([own].into_iter().chain(possible).map(sized));
-    let size = Question::of_sizes(ROOM, "the number of nodes", sizes, u64::from(own + others));
+    let question = Question::of_sizes(ROOM, "the number of nodes", sized.collect(), own.into())?;
+    (crowd.is_some() || own as usize <= FITTED_MAX).then_some(question)
+}
 
+fn shape(premise: &Premise) -> Option<Question> {
+    let Premise { plan, room, .. } = premise;
+    let (index, _, is_joining) = crowd(&plan.room)?;
+    let is_possible = |change| new_refusals(&plan.room, room, &change).is_empty();
     let has_shape =
         !is_joining && !room.choice().knows_everybody() && room.members().len() <= FITTED_MAX;
     let change = |shape| Change::Shape { index, shape };
@@ -592,8 +630,5 @@ fn size_and_shape(premise: &Premise) -> [Option<Question>; 2] {
                 ..Variant::new(words, name, change(shape))
             }
         });
-    [
-        size,
-        Question::of_choices(ROOM, "the shape".to_owned(), variants.collect()),
-    ]
+    Question::of_choices(ROOM, "the shape".to_owned(), variants.collect())
 }

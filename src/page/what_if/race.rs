@@ -184,6 +184,8 @@ impl Race {
             let audience = Audience::of(run, self.news)?;
             Some(ShownRoom {
                 title: printable(&capital(&titles[side])).into_owned(),
+                subtitle: String::new(),
+                reason: String::new(),
                 snapshot,
                 room: Rc::new(room_view(
                     run,

@@ -1,26 +1,26 @@
 //! Tests of the questions and their answers, in the rooms of all protocols and in generated ones.
 
-use super::answer::{figures, headline};
 use super::inquiry::budget_remark;
-use super::luck::Runs;
+use super::outcome::{figures, of_two_runs};
 use super::pair::Pair;
 use super::premise::Premise;
 use super::questions::{Question, questions};
-use super::sweep::sweep_over;
 use crate::analysis::measures::own::Focus;
 use crate::analysis::news::Audience;
 use crate::base::time::{Span, elapsed};
 use crate::command::Command;
-use crate::experiments::what_if::{Cost, Finding, Measurement, Plan, Reading, SEEDS, SeedSeries};
+use crate::experiments::what_if::{Measurement, Plan, Reading, SEEDS, SeedSeries};
 use crate::message::NodeId;
-use crate::page::what_if::action::Axis;
 use crate::protocol::guide::{Entry, entries};
 use crate::runs::job::JobSpec;
 use crate::runs::showcase::Showcase;
 use crate::simulation::Simulation;
 use crate::test_support::cases;
 use crate::test_support::rooms::Room;
-use crate::test_support::sessions::{assert_same, done, set_up};
+use crate::test_support::sessions::{assert_same, set_up};
+
+mod answers;
+mod safeguards;
 
 const CROWD: &str = "latency 100ms\nset gossip 1s\nset peers 0\nset topology ring\nnew 8";
 
@@ -73,7 +73,7 @@ fn pair(premise: &Premise, subject: &str, value: &str) -> (String, Pair) {
 #[track_caller]
 fn answer(premise: &Premise, subject: &str, value: &str) -> String {
     let (condition, pair) = pair(premise, subject, value);
-    headline(
+    of_two_runs(
         &condition,
         premise.plan.focus,
         &pair.plans.each_ref().map(reading),
@@ -82,60 +82,14 @@ fn answer(premise: &Premise, subject: &str, value: &str) -> String {
 }
 
 #[test]
-fn each_kind_of_room_has_its_own_gain_and_price() {
-    let answers = [
-        ("infect-and-die", "the fanout", "2"),
-        ("infect-and-die", "the protocol", "Anti-entropy"),
-        ("anti-entropy", "the protocol", "Scuttlebutt"),
-        ("anti-entropy", "the protocol", "Direct mail"),
-        ("push-sum", "the loss", "30%"),
-        ("heartbeat", "“Dead after”", "2"),
-        ("cyclon", "the loss", "30%"),
-        ("cyclon", "“View size”", "5"),
-        ("flooding", "the TTL", "2"),
-        ("flooding", "the number of nodes", "4"),
-        ("swim", "there had been no “cut ada <-> edsger”", "without"),
-    ];
-    let answers = answers.map(|(name, subject, value)| answer(&of_showcase(name), subject, value));
-    assert_eq!(
-        answers,
-        [
-            "With fanout 2, 2 of 16 never hear. It saves 36 messages.",
-            "With Anti-entropy, all 16 hear within 10.9 s, instead of 3.6 s. It keeps sending 10 messages a second for all books; \
-             your room stops after 64 for this book.",
-            "With Scuttlebutt, all 5 agree after 4.0 s, instead of 5.0 s. It sends 7.7 messages a second instead of 4.8, and 823 B \
-             instead of 2.0 kB.",
-            "With Direct mail, all 5 agree after 2.3 s, instead of 5.0 s. It stops after 20 messages; your room keeps sending 4.8 a \
-             second.",
-            "With loss 30%, after 30 rounds the worst guess misses the true average by 1.6%. It sends about as much.",
-            "With “Dead after” 2, all notice the failure within 1.9 s, instead of 7.9 s. It makes 27 false verdicts, against none. \
-             It sends 5.6 messages a second instead of 8.0, and 501 B instead of 992 B.",
-            "With loss 30%, the room falls apart, and its largest group has 4 of 12. It sends 17 messages a second instead of 32, \
-             and 8.6 kB instead of 24.6 kB.",
-            "With “View size” 5, all 12 stay connected, and each is known by 2 to 7 others, instead of 1 to 6. It sends about as much.",
-            "With TTL 2, 3 of 9 have not heard after 30 rounds. It sends 14 messages a second instead of 29.",
-            "With 4 nodes, all 4 hear within 3.3 s, instead of 4.3 s. It sends 4.0 messages a second instead of 29.",
-            "If there had been no “cut ada <-> edsger”, all notice the failure within 12.3 s, instead of 11.8 s. It sends 4.5 \
-             messages a second instead of 6.8."
-        ]
-    );
-}
-
-#[test]
 fn the_figures_of_a_crash_count_false_verdicts() {
     let premise = of_showcase("heartbeat");
-    let plans = pair(&premise, "“Dead after”", "2").1.plans;
+    let plans = pair(&premise, "the timeout", "2").1.plans;
     let [patient, hasty] = plans
         .each_ref()
         .map(|plan| figures(premise.plan.focus, &reading(plan)).1);
-    assert!(
-        patient.starts_with("no false verdict in 30 rounds"),
-        "{patient}"
-    );
-    assert!(
-        hasty.starts_with("27 false verdicts in 30 rounds"),
-        "{hasty}"
-    );
+    assert!(patient.starts_with("no false verdict;"), "{patient}");
+    assert!(hasty.starts_with("27 false verdicts;"), "{hasty}");
 }
 
 #[test]
@@ -154,11 +108,11 @@ fn the_view_opens_with_a_question_that_suits_the_protocol() {
         ]
         .map(first),
         [
-            "TTL 3",
+            "TTL 2",
             "fanout 2",
             "Scuttlebutt",
-            "loss 30%",
-            "“Dead after” 3"
+            "Averaging",
+            "a timeout of 3 rounds"
         ]
     );
 }
@@ -172,8 +126,8 @@ fn only_what_can_be_varied_is_offered() {
     };
     let by_hand = "new ada\nnew grace join ada";
     assert!(offers(CROWD, "the number of nodes") && offers(CROWD, "the shape"));
-    assert!(!offers(by_hand, "the number of nodes") && !offers(by_hand, "the shape"));
-    assert!(!offers(&format!("{CROWD}\nnew 3"), "the number of nodes"));
+    assert!(offers(by_hand, "the number of nodes") && !offers(by_hand, "the shape"));
+    assert!(!offers(&format!("{CROWD}\nnew 3"), "the shape"));
     assert!(!offers("protocol mail over everyone\nnew 8", "the shape"));
     assert!(!offers("protocol mail over everyone\nnew 8", "the TTL"));
     assert!(!offers(
@@ -314,149 +268,9 @@ fn a_series_of_long_runs_has_fewer_values_and_then_fewer_seeds_and_says_so() {
         remarks,
         [
             "",
-            "These runs take long, so the chart has only 4 values with 20 seeds each.",
-            "These runs take long, so the chart has only 2 values with 10 seeds each.",
-            "These runs take too long to repeat with other seeds.",
-        ]
-    );
-}
-
-#[test]
-fn a_sweep_is_offered_for_numbers_that_it_can_measure() {
-    let sweep = |premise: &Premise, subject| sweep_over(premise, &question(premise, subject));
-    let room = of_showcase("infect-and-die");
-    assert_eq!(
-        sweep(&room, "the fanout").unwrap(),
-        "fanout 1,2,3,4,6,8, seeds 20"
-    );
-    assert!(
-        ["the loss", "the latency", "the number of nodes"]
-            .iter()
-            .all(|it| sweep(&room, it).is_some())
-    );
-    assert_eq!(sweep(&room, "the protocol"), None);
-    assert_eq!(sweep(&premise(CROWD, None), "the loss"), None);
-}
-
-/// Returns the verdict on a pair of times, among series that begin at some times and rise by a tenth of a second.
-fn verdict(pair: [u64; 2], lowest: [u64; 2]) -> Option<String> {
-    verdict_with_endless(pair, lowest, [0, 0])
-}
-
-/// Returns the same, if some of the first seeds of each series never end.
-fn verdict_with_endless(pair: [u64; 2], lowest: [u64; 2], endless: [u64; 2]) -> Option<String> {
-    let reading = |tenths: Option<u64>| {
-        let finding = Finding {
-            reached: 8,
-            of: 8,
-            time: tenths.map(|tenths| Span::from_millis(100 * tenths)),
-            is_final: false,
-            false_verdicts: 0,
-            error_ppm: None,
-            overlay: None,
-        };
-        Reading::Measured(
-            finding,
-            Cost {
-                messages: 1,
-                questions: 0,
-                bytes: None,
-                over: None,
-            },
-        )
-    };
-    let mut series = SeedSeries::of(vec![premise(CROWD, None).plan; 2], SEEDS);
-    let pair = pair.map(Some).map(reading);
-    for seed in 0..SEEDS {
-        assert_eq!(
-            Runs {
-                focus: Focus::Agreement,
-                pair: &pair,
-                series: &series,
-                columns: [0, 1]
-            }
-            .verdict(),
-            None
-        );
-        for side in 0..2 {
-            series.take(reading(
-                (seed >= endless[side]).then_some(lowest[side] + seed),
-            ));
-        }
-    }
-    Runs {
-        focus: Focus::Agreement,
-        pair: &pair,
-        series: &series,
-        columns: [0, 1],
-    }
-    .verdict()
-}
-
-#[test]
-fn other_seeds_tell_luck_from_a_real_difference() {
-    let typical = "20 other seeds typically give 6.0 s instead of 2.0 s.";
-    assert_eq!(
-        verdict([18, 62], [10, 50]).unwrap(),
-        format!("That is no luck: {typical}")
-    );
-    let lead = |pair, lowest| {
-        verdict(pair, lowest)
-            .unwrap()
-            .split(':')
-            .next()
-            .unwrap()
-            .to_owned()
-    };
-    assert_eq!(
-        [[5, 95], [29, 45], [25, 22]].map(|pair| lead(pair, [10, 50])),
-        [
-            "The difference is usually smaller",
-            "The difference is usually larger",
-            "This pair of runs misleads"
-        ]
-    );
-    assert_eq!(
-        verdict([15, 25], [10, 11]).unwrap(),
-        "That may be luck: 20 other seeds show no clear difference in time, typically 2.1 s against 2.0 s."
-    );
-    assert!(
-        verdict([15, 15], [10, 11])
-            .unwrap()
-            .starts_with("20 other seeds show no")
-    );
-}
-
-#[test]
-fn seeds_that_never_end_count_more_than_the_time_of_the_others() {
-    let verdict = |pair, endless| verdict_with_endless(pair, [30, 10], endless).unwrap();
-    assert_eq!(
-        verdict([44, 29], [1, 12]),
-        "This pair of runs misleads: with the change, somebody is left out in 12 of 20 other seeds; without it, in 1. The rest \
-         typically take 2.6 s, against 4.0 s."
-    );
-    assert!(verdict([44, 29], [6, 0]).starts_with(
-        "The difference is often larger: with the change, somebody is left out in 0 of"
-    ));
-    assert!(
-        verdict([44, 29], [20, 20])
-            .ends_with("left out in 20 of 20 other seeds; without it, in 20.")
-    );
-    assert!(verdict([44, 29], [0, 5]).ends_with(
-        "instead of 4.0 s. With the change, somebody is left out in 5 of them; without it, in 0."
-    ));
-    assert!(verdict([44, 29], [0, 2]).ends_with("instead of 4.0 s."));
-}
-
-#[test]
-#[cfg_attr(feature = "quick-tests", ignore)]
-fn other_seeds_of_an_overlay_say_whether_it_holds_together() {
-    let verdict = |subject, value| verdict_of(&of_showcase("cyclon"), subject, value);
-    assert_eq!(
-        [verdict("“View size”", "5"), verdict("the loss", "30%")],
-        [
-            "Both rooms stay connected with 20 other seeds too.",
-            "That is no luck: 20 other seeds typically give a largest group of 8 instead of 12."
+            "These runs take long, so the charts have only 4 values with 20 seeds each.",
+            "These runs take long, so the charts have only 2 values with 10 seeds each.",
+            "These runs take too long to repeat with other seeds, so the result may be luck.",
         ]
     );
 }
@@ -473,7 +287,6 @@ fn a_room_that_agrees_before_the_count_has_no_time() {
         answer.contains("all 4 agree before the count begins. In your room, 4 of 4 have not "),
         "{answer}"
     );
-    assert!(answer.contains(". The other sends "), "{answer}");
 }
 
 /// Returns a room that is split from 10 s to 25 s, with news at a time, and whose last command comes long after that.
@@ -565,35 +378,6 @@ fn no_two_latencies_have_the_same_label() {
     }
 }
 
-fn verdict_of(premise: &Premise, subject: &str, value: &str) -> String {
-    let plans = pair(premise, subject, value).1.plans;
-    let pair = plans.each_ref().map(reading);
-    let series = done(SeedSeries::of(plans.into(), SEEDS));
-    Runs {
-        focus: premise.plan.focus,
-        pair: &pair,
-        series: &series,
-        columns: [0, 1],
-    }
-    .verdict()
-    .unwrap()
-}
-
-#[test]
-#[cfg_attr(feature = "quick-tests", ignore)]
-fn other_seeds_tell_what_the_typical_time_hides() {
-    let left_out = verdict_of(&of_showcase("infect-and-die"), "the fanout", "8");
-    assert!(
-        left_out.contains("the change, somebody is left out in 0 of "),
-        "{left_out}"
-    );
-    let accused = verdict_of(&of_showcase("heartbeat"), "“Dead after”", "2");
-    assert!(
-        accused.contains("false verdicts is ") && accused.ends_with("instead of 0."),
-        "{accused}"
-    );
-}
-
 #[test]
 fn other_seeds_have_the_people_whom_the_commands_name() {
     let run = set_up(CROWD);
@@ -621,57 +405,6 @@ fn a_shape_that_will_not_last_is_said_to_be_the_start() {
     );
 }
 
-#[test]
-#[cfg_attr(feature = "quick-tests", ignore)]
-fn a_chart_has_a_dot_for_each_run_in_a_unit_that_suits_all() {
-    let chart = |name, subject, value, axis| {
-        let premise = of_showcase(name);
-        let plans = pair(&premise, subject, value).1.plans;
-        let pair = plans.each_ref().map(reading);
-        let series =
-            done(SeedSeries::ordered(&SeedSeries::of(plans.into(), SEEDS).order()).unwrap());
-        let runs = Runs {
-            focus: premise.plan.focus,
-            pair: &pair,
-            series: &series,
-            columns: [0, 1],
-        };
-        runs.chart(&[String::new(), String::new()], axis)
-    };
-    let heard = chart("infect-and-die", "the fanout", "1", None);
-    assert_eq!(
-        (&*heard.title, heard.uncounted, heard.marked[0]),
-        ("Nodes that heard", 0, Some((0, 16.0)))
-    );
-    assert!(heard.columns[1].1.iter().all(|dot| dot.height < 16.0));
-    let times = chart("infect-and-die", "the fanout", "1", Some(Axis::Time));
-    assert!(
-        times.columns[1]
-            .1
-            .iter()
-            .all(|dot| dot.height.is_infinite())
-    );
-
-    let title = |name, subject, value, axis| chart(name, subject, value, Some(axis)).title;
-    assert_eq!(
-        title("infect-and-die", "the number of nodes", "8", Axis::Reached),
-        "Heard, in percent"
-    );
-    assert_eq!(
-        title(
-            "infect-and-die",
-            "the protocol",
-            "Anti-entropy",
-            Axis::Messages
-        ),
-        "Messages until it has settled"
-    );
-    assert_eq!(
-        title("anti-entropy", "the protocol", "Scuttlebutt", Axis::Bytes),
-        "Bytes a second"
-    );
-}
-
 /// Replays a finished measurement from its recording alone, and checks its reading against that run.
 #[track_caller]
 fn assert_true_of_its_run(plan: &Plan, measurement: &Measurement, what: &str) {
@@ -691,7 +424,7 @@ fn assert_true_of_its_run(plan: &Plan, measurement: &Measurement, what: &str) {
         }
         Focus::Agreement | Focus::Guesses => run.poll(run.news_question()).right(),
         Focus::Peers => run.greatest_part(),
-        Focus::Crash(_) => return,
+        Focus::Crash(_) | Focus::Trust => return,
     };
     assert_eq!(finding.reached, counted, "{what}");
 
@@ -711,7 +444,6 @@ fn assert_true_of_its_run(plan: &Plan, measurement: &Measurement, what: &str) {
 
 #[track_caller]
 fn assert_every_question_is_answered(premise: &Premise, room: &str) {
-    let focus = premise.plan.focus;
     let subjects = subjects(premise);
     assert!(
         subjects
@@ -729,6 +461,7 @@ fn assert_every_question_is_answered(premise: &Premise, room: &str) {
             let what = format!("{} in\n{room}", variant.name);
             let Pair { plans, .. } = Pair::of(premise, &variant.change);
             assert_ne!(plans[0], plans[1], "{what}");
+            let focus = plans[0].focus;
             let trials = plans
                 .each_ref()
                 .map(|plan| finished(Measurement::of(plan.clone())));
@@ -737,12 +470,12 @@ fn assert_every_question_is_answered(premise: &Premise, room: &str) {
             let readings = trials
                 .each_ref()
                 .map(|measurement| measurement.reading().unwrap());
-            let said = headline(&variant.condition(), focus, &readings).strong;
+            let said = of_two_runs(&variant.condition(), focus, &readings).strong;
             if let Reading::Measured(finding, _) = readings[1] {
                 let figure = match (finding.time, focus) {
                     (Some(Span::ZERO), Focus::Agreement) => "before the count".to_owned(),
+                    (_, Focus::Trust | Focus::Peers) | (None, Focus::Guesses) => String::new(),
                     (Some(time), _) => elapsed(time),
-                    (None, Focus::Guesses | Focus::Peers) => String::new(),
                     (None, _) => format!("{} of {}", finding.missing(), finding.of),
                 };
                 assert!(said.contains(&figure), "{said} {what}");

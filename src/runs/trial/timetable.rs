@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::base::rng::Seed;
+use crate::base::time::SimTime;
 use crate::command::{Command, Moment, Setting};
 use crate::message::NodeId;
 use crate::simulation::Simulation;
@@ -72,6 +73,20 @@ impl Timetable {
             },
         );
         other
+    }
+
+    /// Returns its room after the commands up to an instant, without the time between them.
+    pub(crate) fn without_time(&self, until: SimTime) -> Simulation {
+        let mut room = Simulation::new(self.seed);
+        for given in self
+            .commands
+            .iter()
+            .take_while(|given| given.moment.at <= until)
+        {
+            // The real run would refuse it too.
+            let _ = room.apply(&given.command);
+        }
+        room
     }
 
     /// Leaves out the commands on messages whose links the log no longer had, and returns them. No other run can repeat those.

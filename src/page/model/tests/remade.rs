@@ -319,7 +319,7 @@ fn another_seed_has_the_whole_time_between_a_fault_and_its_repair() {
     tab.give("run 10s; partition ada,grace | edsger,barbara,leslie; run 5m; heal; run 1m");
     act(&mut tab, WhatIfAction::Open);
     ask_about_fault(&mut tab, "had not split");
-    act(&mut tab, WhatIfAction::OpenDot(0));
+    act(&mut tab, WhatIfAction::OpenRun(0));
     assert!(
         has(&tab, "10s partition") && has(&tab, "310s heal"),
         "{:?}",

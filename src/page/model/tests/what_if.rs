@@ -1,14 +1,14 @@
-//! The view *What if* on the page, and the sweep that it leads to.
+//! The view *What if* on the page, and the sweeps of a room.
 
 use super::fits::{choose, named};
 use super::{Tab, UNDO, caption, open};
-use crate::analysis::measures::MeasureId;
 use crate::experiments::sweep::Gauge;
+use crate::network::Loss;
 use crate::page::action::{Action, StageAction, View};
 use crate::page::experiments::action::SweepAction;
 use crate::page::rules::suited_protocol;
 use crate::page::time::action::TimeAction;
-use crate::page::what_if::action::{Axis, WhatIfAction};
+use crate::page::what_if::action::WhatIfAction;
 use crate::page::what_if::shown::ShownRoom;
 use crate::page::what_if::view::WhatIfView;
 
@@ -50,23 +50,191 @@ pub(super) fn ask(tab: &mut Tab, subject: &str) {
     act(tab, WhatIfAction::Ask(index.expect(subject)));
 }
 
+#[track_caller]
+fn assert_says(tab: &Tab, words: &str) {
+    assert!(caption(tab).contains(words), "{}", caption(tab));
+}
+
+/// Chooses a protocol, gives some commands, and asks a question.
+fn asked(protocol: &str, lines: &str, subject: &str, value: &str) -> Tab {
+    let mut tab = open("?explore");
+    choose(&mut tab, named(protocol));
+    tab.give(lines);
+    tab.act(Action::WhatIf(WhatIfAction::Open));
+    let index = view(&tab).subjects.iter().position(|(_, it)| it == subject);
+    tab.act(Action::WhatIf(WhatIfAction::Ask(index.expect(subject))));
+    let values = view(&tab).values.clone().unwrap().others;
+    act(
+        &mut tab,
+        WhatIfAction::Choose(
+            values
+                .iter()
+                .find(|(_, words)| words == value)
+                .expect(value)
+                .0,
+        ),
+    );
+    tab
+}
+
+fn results(tab: &Tab) -> [String; 2] {
+    rooms(tab).each_ref().map(|room| room.result.to_string())
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn a_number_is_asked_about_under_its_danger_and_the_pictures_stop_at_the_first_harm() {
+    let mut tab = asked("swim", "run 5s", "the number of helpers", "0");
+    assert_says(&tab, "With no helpers, a living node is declared dead in ");
+    assert_says(&tab, "when one message in ten is lost. With 3 helpers, in ");
+    assert_says(
+        &tab,
+        "Helpers find a way round a lost ping. With the change, the room sends ",
+    );
+    let [ours, theirs] = results(&tab);
+    assert!(
+        ours == "Nobody is wrongly declared dead"
+            && theirs.ends_with("is declared dead, and is alive"),
+        "{ours}; {theirs}"
+    );
+    assert_eq!(rooms(&tab)[0].snapshot.now, rooms(&tab)[1].snapshot.now);
+    assert!(
+        rooms(&tab)[1].reason.contains("has declared "),
+        "{}",
+        rooms(&tab)[1].reason
+    );
+
+    act(&mut tab, WhatIfAction::Keep);
+    let run = tab.model.session.run();
+    assert!(run.choice().to_string().contains("helpers 0") && run.network().links.is_whole());
+    assert_eq!(
+        (
+            run.links_by_hand().loss,
+            tab.model.session.history.current().left()
+        ),
+        (Loss::NONE, 0)
+    );
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn a_fault_of_the_visitor_comes_first_and_one_that_tests_nothing_leads_to_the_danger() {
+    let mut tab = asked("swim", "run 5s; kill grace", "the suspicion", "1");
+    assert_says(&tab, "Nothing in your room tests this number.");
+    assert_eq!(
+        (titles(&tab)[0], &*rooms(&tab)[0].subtitle),
+        ("Your room: a suspicion of 4 rounds", "With your seed")
+    );
+
+    tab.act(tab.model.caption().button.unwrap().action);
+    finish(&mut tab);
+    assert_says(&tab, "a living node is declared dead in ");
+    assert_says(&tab, "all have noticed the crash after ");
+    assert!(view(&tab).remarks[0].contains("Your faults are left out."));
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn a_loss_has_the_harm_of_the_rooms_protocol() {
+    assert_says(
+        &asked("swim", "run 1s", "the loss", "30%"),
+        "With loss 30%, a living node is declared dead in ",
+    );
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn a_node_that_is_forgotten_too_early_has_the_rooms_own_reason() {
+    let tab = asked("heartbeat", "run 1s", "the time until cleanup", "10");
+    assert_eq!(
+        rooms(&tab)[1].reason,
+        "Grace is forgotten too early, and comes back from the others' lists."
+    );
+    assert!(
+        view(&tab)
+            .remarks
+            .contains(&"That value also makes “Dead after” 10.".to_owned()),
+        "{:?}",
+        view(&tab).remarks
+    );
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn after_a_healed_split_the_healing_is_measured() {
+    let lines = "run 5s; partition ada,grace | edsger,barbara,leslie; run 25s; heal";
+    let tab = asked("memberlist", lines, "the time between push-pulls", "0");
+    assert!(
+        view(&tab).remarks[0].starts_with("False verdicts are counted from the fault at 5.0 s"),
+        "{:?}",
+        view(&tab).remarks
+    );
+    assert!(
+        rooms(&tab).iter().all(|room| room.snapshot.summary.up == 5)
+            && view(&tab).subjects.len() < 12
+    );
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn a_danger_that_needs_more_nodes_says_so_and_any_room_can_grow() {
+    let tab = asked("hyparview", "run 1s", "the number of spares", "1");
+    assert_eq!(
+        view(&tab).danger,
+        Some(("when half the nodes crash, among 12 nodes".to_owned(), true))
+    );
+    assert_eq!(rooms(&tab)[0].snapshot.nodes.len(), 12);
+
+    let mut tab = asked(
+        "anti-entropy",
+        "loss 10%; run 1s; kill grace",
+        "the number of nodes",
+        "32",
+    );
+    assert_says(&tab, "With 32 nodes, all agree after ");
+    act(&mut tab, WhatIfAction::Keep);
+    assert_eq!(
+        (
+            tab.model.snapshot.summary.up,
+            tab.model.session.run().links_by_hand().loss.to_string()
+        ),
+        (32, "10%".to_owned())
+    );
+}
+
+#[test]
+fn a_value_of_a_chart_opens_a_run_with_its_harm() {
+    let mut tab = answered(TELL_A_FEW);
+    let column = view(&tab).charts.as_ref().unwrap()[0].columns[1].clone();
+    act(&mut tab, WhatIfAction::OpenRun(column.run.unwrap()));
+    tab.give("run 60s");
+    let followed = tab
+        .model
+        .room
+        .followed_news
+        .as_ref()
+        .expect("the book is followed");
+    assert!(
+        !followed.audience.is_complete()
+            && tab.model.snapshot.choice.to_string().contains("fanout 2")
+    );
+}
+
 #[test]
 fn the_address_opens_an_answered_question_and_changes_nothing() {
     let tab = answered(TELL_A_FEW);
-    assert_eq!(titles(&tab), ["Your room: fanout 4", "What if: fanout 2"]);
-    let said = caption(&tab);
-    assert!(
-        said.starts_with("With fanout 2, 2 of 16 never hear. It saves 36 messages."),
-        "{said}"
+    assert_eq!(
+        titles(&tab),
+        ["As in your room: fanout 4", "What if: fanout 2"]
     );
-    let verdict = tab.model.caption().second_line;
+    assert_says(&tab, "With fanout 2, somebody is left out in ");
     assert!(
-        verdict.contains("20 other seeds typically give"),
-        "{verdict}"
+        view(&tab)
+            .charts
+            .iter()
+            .flatten()
+            .all(|chart| chart.columns.len() == 6)
     );
-
-    let chart = view(&tab).chart.as_ref().unwrap();
-    assert!(chart.columns.len() == 6 && chart.columns.iter().all(|(_, dots)| dots.len() == 20));
     assert_eq!(
         (
             view(&tab).progress.clone(),
@@ -154,24 +322,6 @@ fn a_kept_change_is_the_visitors_room_until_undo() {
 }
 
 #[test]
-fn a_dot_opens_as_the_run_that_it_stands_for() {
-    for address in [TELL_A_FEW, "?scenario=one-letter-each&view=compare"] {
-        let mut tab = answered(address);
-        let dot = view(&tab).chart.as_ref().unwrap().columns[1].1[7].clone();
-        act(&mut tab, WhatIfAction::OpenDot(dot.piece));
-        tab.give("run 60s");
-
-        let followed = tab
-            .model
-            .room
-            .followed_news
-            .as_ref()
-            .expect("the book is followed");
-        assert_eq!(followed.audience.heard.to_string(), dot.words, "{address}");
-    }
-}
-
-#[test]
 fn the_work_can_be_stopped_and_ends_with_the_view() {
     let mut tab = open(TELL_A_FEW);
     act(&mut tab, WhatIfAction::Run(false));
@@ -207,7 +357,11 @@ fn both_pictures_replay_from_the_event_to_the_result() {
     tab.wait(300);
     assert_eq!(heard(&tab), [1, 1]);
     finish(&mut tab);
-    assert_eq!(heard(&tab), [16, 14]);
+    assert!(
+        heard(&tab)[0] == 16 && (2..16).contains(&heard(&tab)[1]),
+        "{:?}",
+        heard(&tab)
+    );
 }
 
 fn conclusion(tab: &mut Tab) -> String {
@@ -225,8 +379,10 @@ fn conclusion(tab: &mut Tab) -> String {
 #[test]
 #[cfg_attr(feature = "quick-tests", ignore)]
 fn a_sweep_opens_on_the_rooms_own_measure() {
-    let mut tab = answered(TELL_A_FEW);
-    act(&mut tab, WhatIfAction::Sweep);
+    let mut tab = open("?scenario=tell-a-few");
+    tab.act(Action::Sweep(SweepAction::Begin(
+        "fanout 1,2,3,4,6,8, seeds 20".to_owned(),
+    )));
     let mut conclusions = vec![conclusion(&mut tab)];
     for (scenario, sweep) in [
         ("giving-half-away", "loss 0%,30%"),
@@ -254,21 +410,6 @@ fn a_sweep_opens_on_the_rooms_own_measure() {
         "loss 0%,10%, seeds 2".to_owned(),
     )));
     assert_eq!(tab.model.features.experiments.sweep().outcome, Gauge::TIME);
-}
-
-#[test]
-#[cfg_attr(feature = "quick-tests", ignore)]
-fn a_sweep_of_a_question_opens_on_the_measure_of_its_chart() {
-    let mut tab = open("?explore");
-    tab.give("run 10s; book ada Kim; run 20s");
-    act(&mut tab, WhatIfAction::Open);
-    ask(&mut tab, "the loss");
-    act(&mut tab, WhatIfAction::Show(Axis::Time));
-    tab.act(Action::WhatIf(WhatIfAction::Sweep));
-    assert_eq!(
-        tab.model.features.experiments.sweep().outcome,
-        Gauge::Measure(MeasureId::TimeToAgree as usize)
-    );
 }
 
 #[test]

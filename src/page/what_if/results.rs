@@ -1,0 +1,205 @@
+//! The runs of a question under one condition: their figures, and whether those of two values differ by more than chance.
+
+use crate::analysis::measures::own::Focus;
+use crate::base::sort;
+use crate::base::time::Span;
+use crate::experiments::what_if::{Cost, Finding, Reading};
+use crate::protocol::safeguard::Quantity;
+
+/// The number of standard deviations that chance gives less than once in twenty times.
+const CLEAR_DEVIATIONS: f64 = 1.96;
+/// The ratio below which two medians count as the same.
+const ALIKE: f64 = 1.1;
+
+/// A run, after its number in the series.
+pub(crate) type Run = (u64, Reading);
+
+pub(crate) struct Results {
+    pub focus: Focus,
+    /// The runs of each value of the question.
+    pub columns: Vec<Vec<Run>>,
+    /// The columns of the room's own value, and of the one that is asked about.
+    pub compared: [usize; 2],
+    /// The end of a sentence: "in your room".
+    pub condition: String,
+    /// All rooms go on talking, so that traffic is a rate. Otherwise it is the total until a room has settled.
+    pub is_rate: bool,
+}
+
+impl Results {
+    pub(crate) fn new(
+        focus: Focus,
+        columns: Vec<Vec<Run>>,
+        compared: [usize; 2],
+        condition: String,
+    ) -> Self {
+        let is_total =
+            |(_, reading): &Run| matches!(reading, Reading::Measured(_, Cost { over: None, .. }));
+        Self {
+            is_rate: !columns.iter().flatten().any(is_total),
+            focus,
+            columns,
+            compared,
+            condition,
+        }
+    }
+
+    /// Returns what a run shows of a quantity. For a harm, that is 1 or 0.
+    pub(crate) fn value(&self, quantity: Quantity, reading: &Reading) -> Option<f64> {
+        match (reading, quantity) {
+            (Reading::Measured(finding, cost), _) => self.measured(quantity, finding, cost),
+            (Reading::Storm, Quantity::Storm) | (Reading::Premature, Quantity::FalseVerdict) => {
+                Some(1.0)
+            }
+            _ => None,
+        }
+    }
+
+    fn measured(&self, quantity: Quantity, finding: &Finding, cost: &Cost) -> Option<f64> {
+        let traffic = |count: u64| {
+            if self.is_rate {
+                cost.per_second(count)
+            } else {
+                Some(count as f64)
+            }
+        };
+        match quantity {
+            Quantity::Storm => Some(0.0),
+            Quantity::FalseVerdict => Some((finding.false_verdicts > 0).into()),
+            Quantity::Comeback => Some(finding.comeback.is_some().into()),
+            Quantity::Shortfall => Some((finding.missing() > 0).into()),
+            Quantity::Time => finding.time.map(Span::as_secs_f64),
+            Quantity::Messages => traffic(cost.messages),
+            Quantity::Bytes => traffic(cost.bytes?),
+            Quantity::Copies => Some(finding.copies? as f64),
+            Quantity::Entries => Some(finding.entries.0 as f64 / finding.entries.1.max(1) as f64),
+        }
+    }
+
+    /// Returns the values of a column in ascending order, without the runs that have none.
+    pub(crate) fn values(&self, quantity: Quantity, column: usize) -> Vec<f64> {
+        let mut values = Vec::from_iter(
+            self.columns[column]
+                .iter()
+                .filter_map(|(_, reading)| self.value(quantity, reading)),
+        );
+        sort::sort_by(&mut values, f64::total_cmp);
+        values
+    }
+
+    /// Returns the number of a column's runs with a harm, or else their median.
+    pub(crate) fn figure(&self, quantity: Quantity, column: usize) -> Option<f64> {
+        let values = self.values(quantity, column);
+        let median = *values.get(values.len() / 2)?;
+        Some(if quantity.is_harm() {
+            values.iter().sum()
+        } else {
+            median
+        })
+    }
+
+    /// Returns the figures of the room's own value and of the other.
+    pub(crate) fn figures(&self, quantity: Quantity) -> Option<[f64; 2]> {
+        let [own, asked] = self.compared.map(|column| self.figure(quantity, column));
+        Some([own?, asked?])
+    }
+
+    pub(crate) fn differs(&self, quantity: Quantity) -> bool {
+        self.differs_in(quantity, self.compared[1])
+    }
+
+    /// Returns whether any value differs from the room's own.
+    pub(crate) fn varies(&self, quantity: Quantity) -> bool {
+        (0..self.columns.len()).any(|column| self.differs_in(quantity, column))
+    }
+
+    fn differs_in(&self, quantity: Quantity, column: usize) -> bool {
+        let [own, other] = [self.compared[0], column].map(|column| self.values(quantity, column));
+        if own.is_empty() || other.is_empty() {
+            return false;
+        }
+        if quantity.is_harm() {
+            return shares_differ(&own, &other);
+        }
+        let [ours, theirs] = [&own, &other].map(|values| values[values.len() / 2]);
+        ours.max(theirs) >= ALIKE * ours.min(theirs) && ranks_differ(&own, &other)
+    }
+
+    /// Returns the place of the seed that shows both values best: with a harm only where it is more common, and else nearest the medians.
+    pub(crate) fn telling_seed(&self, quantity: Quantity) -> usize {
+        let wanted = match self.figures(quantity) {
+            Some([own, asked]) if quantity.is_harm() && own != asked => {
+                [own > asked, asked > own].map(f64::from)
+            }
+            Some(counts) if quantity.is_harm() => {
+                counts.map(|count| f64::from(2.0 * count > self.seeds() as f64))
+            }
+            figures => figures.unwrap_or_default(),
+        };
+        let distance = |seed: &usize| {
+            let mut distances = [0, 1].map(|side| {
+                self.distance(
+                    quantity,
+                    &self.columns[self.compared[side]][*seed],
+                    wanted[side],
+                )
+            });
+            // If no seed has both, the harm matters more than its absence.
+            if quantity.is_harm() && wanted[1] > wanted[0] {
+                distances[1] *= 2.0;
+            } else if quantity.is_harm() {
+                distances[0] *= 2.0;
+            }
+            distances[0] + distances[1]
+        };
+        (0..self.seeds())
+            .min_by(|a, b| distance(a).total_cmp(&distance(b)))
+            .unwrap_or(0)
+    }
+
+    /// Returns the number in the series of a column's run with the harm, or else of the one nearest the median.
+    pub(crate) fn telling_run(&self, quantity: Quantity, column: usize) -> Option<u64> {
+        let wanted = if quantity.is_harm() {
+            1.0
+        } else {
+            self.figure(quantity, column).unwrap_or(0.0)
+        };
+        let distance = |run: &Run| self.distance(quantity, run, wanted);
+        Some(
+            self.columns[column]
+                .iter()
+                .min_by(|a, b| distance(a).total_cmp(&distance(b)))?
+                .0,
+        )
+    }
+
+    fn distance(&self, quantity: Quantity, (_, reading): &Run, wanted: f64) -> f64 {
+        self.value(quantity, reading)
+            .map_or(f64::INFINITY, |value| {
+                (value - wanted).abs() / wanted.max(1.0)
+            })
+    }
+
+    pub(crate) fn seeds(&self) -> usize {
+        self.columns[0].len()
+    }
+}
+
+/// The z-test for two proportions.
+fn shares_differ(ours: &[f64], theirs: &[f64]) -> bool {
+    let [(a, m), (b, n)] =
+        [ours, theirs].map(|values| (values.iter().sum::<f64>(), values.len() as f64));
+    let pooled = (a + b) / (m + n);
+    (a / m - b / n).abs()
+        > CLEAR_DEVIATIONS * (pooled * (1.0 - pooled) * (1.0 / m + 1.0 / n)).sqrt()
+}
+
+/// The Mann-Whitney test. A tie counts half.
+fn ranks_differ(ours: &[f64], theirs: &[f64]) -> bool {
+    let pairs = ours
+        .iter()
+        .flat_map(|our| theirs.iter().map(move |their| our.total_cmp(their)));
+    let lead = pairs.map(|order| f64::from(order as i8) / 2.0).sum::<f64>();
+    let [m, n] = [ours.len() as f64, theirs.len() as f64];
+    lead.abs() > CLEAR_DEVIATIONS * (m * n * (m + n + 1.0) / 12.0).sqrt()
+}

@@ -1,0 +1,180 @@
+//! Every number of every protocol has the danger and the price that its file states.
+
+use super::super::inquiry::{Asked, Inquiry};
+use super::super::premise::Premise;
+use super::super::questions::questions;
+use crate::analysis::snapshot::Snapshotter;
+use crate::command::{Command, Setting};
+use crate::page::remake::begin_again::{fitted, fitted_config};
+use crate::page::remake::replay::Change;
+use crate::protocol::guide::{Entry, entries};
+use crate::protocol::safeguard::{Number, Price, Safeguard};
+use crate::runs::job::AnyJob;
+use crate::runs::session::Session;
+use crate::simulation::Simulation;
+
+/// The dangers were chosen with other seeds.
+const SEED: u64 = 4_242;
+
+/// Returns the room that a visitor gets by choosing a protocol, after some more commands.
+pub(super) fn fitted_room(entry: Entry, count: usize, seed: u64, lines: &str) -> Premise {
+    let session = Session::of_text(&format!("seed {seed}\nnew {count}")).unwrap();
+    let snapshot = Snapshotter::default().snapshot(session.run());
+    let recording = fitted(
+        &session.history,
+        &snapshot,
+        entry,
+        fitted_config(entry, count),
+        None,
+    )
+    .recording;
+    let set_up = Vec::from_iter(
+        recording
+            .commands
+            .iter()
+            .map(|given| given.command.to_string()),
+    )
+    .join("\n");
+    let run: Simulation = crate::test_support::played(&format!(
+        "seed {seed}\n{set_up}\n{}",
+        lines.replace("; ", "\n")
+    ));
+    Premise::of(run.recording(), &run, Some(entry), None).expect("two nodes")
+}
+
+pub(super) fn finished(mut inquiry: Inquiry) -> Inquiry {
+    while inquiry.is_working() {
+        inquiry.work(&|| false);
+        if inquiry.has_series_left() {
+            inquiry.series.go_on(&|| false);
+        }
+    }
+    inquiry
+}
+
+/// Returns the value that a change gives a number.
+fn value_of(entry: Entry, number: Number, change: &Change) -> Option<u64> {
+    match (number, change) {
+        (
+            Number::InRules(word) | Number::Other(word, _),
+            Change::Set(Command::Protocol(config)),
+        ) => Some(
+            config
+                .option(entry.layer, entry.option_index(word)?)
+                .1
+                .into(),
+        ),
+        (Number::Round | Number::Ttl, Change::Set(Command::Set(Setting::Number(_, value)))) => {
+            Some(*value)
+        }
+        _ => None,
+    }
+}
+
+/// Asks a safeguard's question about the value that shows the danger, in a room that has the one that shows the price.
+fn compared(entry: Entry, safeguard: &'static Safeguard, count: usize, seed: u64) -> Inquiry {
+    let find = |premise: &Premise, value: u64| {
+        let (all, _) = questions(premise);
+        let question = all
+            .iter()
+            .position(|it| it.safeguard == Some(safeguard))
+            .expect("the menu has it");
+        let variant = all[question]
+            .variants
+            .iter()
+            .position(|variant| match safeguard.number {
+                Number::Switch(_) => variant.words == ["off", "on"][value as usize],
+                number => value_of(entry, number, &variant.change) == Some(value),
+            });
+        (
+            all,
+            question,
+            variant.unwrap_or_else(|| panic!("{value} is no value of {safeguard:?}")),
+        )
+    };
+    let [risky, careful] = safeguard.compared;
+    let (all, question, variant) = find(&fitted_room(entry, count, seed, ""), careful);
+    let premise = fitted_room(
+        entry,
+        count,
+        seed,
+        &all[question].variants[variant].change.line().unwrap(),
+    );
+
+    let (mut all, question, variant) = find(&premise, risky);
+    // The other values would only take time.
+    let own = all[question].own;
+    all[question].variants = [own, variant]
+        .map(|index| all[question].variants[index].clone())
+        .into();
+    (all[question].own, all[question].first) = (0, 1);
+    finished(Inquiry::new(
+        premise,
+        all,
+        Asked {
+            question,
+            variant: 1,
+            is_staged: Some(true),
+        },
+        None,
+    ))
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn every_number_has_the_danger_and_the_price_that_its_protocol_states() {
+    let mut faults = Vec::new();
+    for entry in entries() {
+        for (safeguard, count) in entry
+            .guide
+            .safeguards
+            .iter()
+            .flat_map(|it| [(it, 5), (it, 12)])
+        {
+            let evidence = compared(entry, safeguard, count, SEED).evidence();
+            let results = &evidence.results;
+            let has_danger = results.differs(safeguard.harm)
+                && results
+                    .figures(safeguard.harm)
+                    .is_some_and(|[careful, risky]| risky > careful);
+            let of_price = evidence.of_price.as_ref().unwrap_or(results);
+            let has_price = match safeguard.price {
+                Price::Of(price) | Price::Under(_, price) => {
+                    of_price.differs(price)
+                        && of_price
+                            .figures(price)
+                            .is_some_and(|[careful, risky]| careful > risky)
+                }
+                Price::Unseen(_) => true,
+            };
+            let answer = evidence.answer();
+            if !has_danger
+                || !has_price
+                || answer.danger != safeguard.harm && !answer.danger.is_harm()
+            {
+                let name = entry.about.name;
+                faults.push(format!(
+                    "{name} among {count}: danger {has_danger}, price {has_price}. {} {}",
+                    answer.headline, answer.second_line
+                ));
+            }
+        }
+    }
+    assert!(faults.is_empty(), "{faults:#?}");
+}
+
+#[test]
+fn every_number_in_the_rules_has_a_danger() {
+    for entry in entries() {
+        let (all, _) = questions(&fitted_room(entry, 5, SEED, ""));
+        let unexplained = all
+            .iter()
+            .filter(|question| question.label.is_some() && question.safeguard.is_none());
+        assert_eq!(
+            Vec::from_iter(unexplained.map(|it| &*it.subject)),
+            [""; 0],
+            "{}",
+            entry.about.name
+        );
+    }
+}
