@@ -51,7 +51,7 @@ test.inBothBuilds(
 
 test("what if: a value of a chart opens one of its runs, by keyboard and on a phone", async ({ newPage }) => {
   const page = await open(newPage, { path, reducedMotion: "reduce", viewport: { width: 390, height: 844 } });
-  await view(page, "What if");
+  await page.locator(".what-if-tab").click();
   await hasAllRuns(page);
   assert.deepEqual(await sideways(page), []);
 

@@ -9,7 +9,7 @@ use super::node_form::{ManyNodesForm, NodeForm};
 use super::rules::numbers_line;
 use super::subject::FollowFold;
 use super::toolbar::scenario_menu::ScenarioMenu;
-use super::toolbar::view_tabs::{Views, view_rows, view_tabs};
+use super::toolbar::view_tabs::{Views, view_rows, view_tabs, what_if_tab};
 use crate::analysis::joining::add_node_command;
 use crate::analysis::snapshot::Snapshot;
 use crate::base::english::capital;
@@ -149,6 +149,7 @@ pub(crate) fn RoomToolbar(props: &RoomToolbarProps) -> Html {
                 <FaultsMenu dispatch={&props.dispatch} fault_count={summary.fault_count}>
                     { split_button(dispatch, summary, "split-row") }
                 </FaultsMenu>
+                { what_if_tab(dispatch, props.views) }
                 { undo_buttons(dispatch, &summary.undo) }
                 { start_afresh("start-afresh quiet wide-only") }
                 <Popover

@@ -70,8 +70,13 @@ pub(crate) fn WhatIf(
     html! {
         <div class={classes!("what-if", has_crowd.then_some("crowded"))}>
             <div class="what-if-head">
-                if let Some(view) = view { <Sentence act={&act} {view} /> }
-                <div class="what-if-tools">
+                if let Some(view) = view {
+                    <Sentence act={&act} {view} />
+                    <p class="what-if-remarks">{ view.remarks.join(" ") }</p>
+                }
+                <div
+                    class="what-if-tools"
+                >
                     if let Some(view) = view {
                         if view.can_replay {
                             <button type="button" class="quiet" onclick={act.reform(|_| WhatIfAction::Replay)}>
@@ -91,7 +96,6 @@ pub(crate) fn WhatIf(
             </div>
             if let Some(view) = view {
                 if let Some(refusal) = &view.refusal { <p class="what-if-refusal refused">{ refusal }</p> }
-                <p class="what-if-remarks">{ view.remarks.join(" ") }</p>
                 <div class="what-if-panels">
                     if view.rooms.is_some() {
                         { for pictures }

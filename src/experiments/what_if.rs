@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::analysis::measures::own::Focus;
-use crate::base::time::SimTime;
+use crate::base::time::{SimTime, Span};
 use crate::command::Command;
 use crate::runs::job::JobSpec;
 use crate::runs::trial::Timetable;
@@ -32,6 +32,25 @@ pub(crate) struct Plan {
     pub added: Option<Command>,
     /// No harm is counted, so a run among members may end as soon as all have got there.
     pub is_brief: bool,
+}
+
+impl Plan {
+    /// Returns the time from the event to the last repair after it. Trust is counted from there in any case.
+    pub(crate) fn time_to_repair(&self) -> Option<Span> {
+        let since = self.since.filter(|_| self.focus != Focus::Trust)?;
+        let is_repair = |command: &Command| {
+            matches!(
+                command,
+                Command::Heal(_) | Command::Thaw(_) | Command::Restart { .. } | Command::Release(_)
+            )
+        };
+        let repair = self
+            .room
+            .commands
+            .iter()
+            .rfind(|given| given.moment.at > since && is_repair(&given.command))?;
+        Some(repair.moment.at.since(since))
+    }
 }
 
 /// The runs of some rooms with other seeds, as far as they are done.

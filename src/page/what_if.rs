@@ -7,6 +7,7 @@
 use std::rc::Rc;
 
 use crate::analysis::news::News;
+use crate::base::english::capital;
 use crate::base::text::printable;
 use crate::base::time::SimTime;
 use crate::base::time_slice::in_slices;
@@ -550,10 +551,13 @@ fn open_run(measurement: &Measurement, name: &str, cx: &mut Cx<'_>) {
     let remade = remade(
         &measurement.trial,
         measurement.since().unwrap_or_default(),
-        "Another seed".to_owned(),
+        capital(name),
         story,
     );
     replace_run(remade, cx);
+    cx.echo(Echo::Done(
+        format!("opened one of the runs: {name}. Undo brings back your room").into(),
+    ));
 }
 
 fn timetable_of(run: &Run) -> Timetable {

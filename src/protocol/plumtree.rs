@@ -94,7 +94,10 @@ const SAFEGUARDS: &[Safeguard] = &[Safeguard {
     named: ["a wait of {} ms"; 3],
     reason: "The book may still be on its way along the tree. Asking too early brings it twice.",
     compared: [200, 3_000],
-    danger: BOOK,
+    danger: Condition {
+        words: "when a new book spreads",
+        ..BOOK
+    },
     harm: Quantity::Copies,
     price: Price::Under(BROKEN_TREE.among(12), Quantity::Time),
 }];

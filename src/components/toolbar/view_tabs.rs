@@ -66,7 +66,23 @@ pub(super) fn view_tabs(
     }
 }
 
-/// The same as rows of a menu.
+/// The one tab that a narrow toolbar has. Pressed again, it leads back to the room.
+pub(super) fn what_if_tab(dispatch: &Callback<Action>, views: Views) -> Html {
+    let is_open = views.is_open(View::Compare);
+    let other = if is_open {
+        views.last_of_room
+    } else {
+        View::Compare
+    };
+    let action = Action::Stage(StageAction::View(other));
+    html! {
+        if views.has_compare {
+            { toggle_button(dispatch, "what-if-tab", View::Compare.kind_label(), is_open, Some(action)) }
+        }
+    }
+}
+
+/// The views as rows of a menu.
 pub(super) fn view_rows(
     dispatch: &Callback<Action>,
     views: Views,

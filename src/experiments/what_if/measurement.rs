@@ -267,7 +267,11 @@ impl Measurement {
             || is_counted && (is_about_members || never_rests(run) || !run.tells_favourites());
         let is_over = is_reached && has_cost || watch.looks >= watch.looks_max;
         is_over.then(|| {
-            let cost = watch.told.unwrap_or_else(|| self.traffic(watch));
+            let mut cost = watch.told.unwrap_or_else(|| self.traffic(watch));
+            // A burst that is over is no rate.
+            cost.over.take_if(|_| {
+                self.plan.focus == Focus::Agreement && watch.looks - watch.last_busy_look > LOOKS
+            });
             let is_crash = matches!(self.plan.focus, Focus::Crash(_));
             match self.finding(watch) {
                 Some(finding) if is_crash && finding.time == Some(Span::ZERO) => Reading::Premature,

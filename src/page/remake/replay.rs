@@ -117,7 +117,7 @@ impl Replay {
                 *commands = calm_copy(old, room, count, Kept::Network)
                     .0
                     .recording()
-                    .commands
+                    .commands;
             }
             Change::Shape { index, shape } => {
                 let moment = commands[index].moment;

@@ -33,131 +33,212 @@ pub(crate) struct Answer {
     pub is_untested: bool,
 }
 
+/// What the headline is about.
+#[derive(Clone, Copy, PartialEq)]
+enum Lead {
+    /// A harm or a time that differs clearly.
+    Danger(Quantity),
+    /// A harm that the other value has a little more often. A saving must not lead then.
+    Hint(Quantity),
+    Price,
+    Untested,
+    NoDifference,
+}
+
 impl Evidence {
     pub(crate) fn answer(&self) -> Answer {
-        let results = &self.results;
-        let stated = self
-            .safeguard
-            .map_or(Quantity::Time, |safeguard| safeguard.harm);
-        // Where a safeguard has no danger to meet, time is its price: a hasty verdict only looks quick.
-        let time = self
-            .price()
-            .is_none_or(|(_, price)| price != Quantity::Time)
-            .then_some(Quantity::Time);
-        let of_harms = stated
+        let lead = self.lead();
+        let danger = self.charted(lead);
+        let reason = self.safeguard.map(|safeguard| safeguard.reason.to_owned());
+        let failure = self
+            .without_result()
+            .filter(|_| !matches!(lead, Lead::Danger(harm) if harm.is_harm()));
+
+        let has_cost = failure.is_none() && !matches!(lead, Lead::Price | Lead::Untested);
+        let costs = [
+            self.cost().filter(|_| has_cost),
+            self.opposite_cost().filter(|_| has_cost),
+            self.endless_talk(),
+        ];
+        Answer {
+            is_untested: lead == Lead::Untested && failure.is_none(),
+            headline: failure.unwrap_or_else(|| self.headline(lead, danger)),
+            second_line: Vec::from_iter(reason.into_iter().chain(costs.into_iter().flatten()))
+                .join(" "),
+            charts: self.charts(danger),
+            danger,
+        }
+    }
+
+    /// Returns what the protocol's file names as the danger. Any other question is about time, unless a harm differs.
+    fn stated(&self) -> Quantity {
+        self.safeguard
+            .map_or(Quantity::Time, |safeguard| safeguard.harm)
+    }
+
+    /// Returns what may be the danger, the worst first.
+    fn dangers(&self) -> impl Iterator<Item = Quantity> {
+        let stated = self.stated();
+        // Where time is the price, a hasty verdict only looks quick.
+        let has_time = !self.is_staged
+            && self
+                .price()
+                .is_none_or(|(_, price)| price != Quantity::Time);
+        let harms = stated
             .is_harm()
             .then_some(stated)
             .into_iter()
             .chain(Quantity::HARMS);
-        let dangers = Vec::from_iter(
-            of_harms
-                .chain([stated])
-                .chain(time.filter(|_| !self.is_staged)),
-        );
+        harms
+            .chain([stated])
+            .chain(has_time.then_some(Quantity::Time))
+    }
 
-        let differing = dangers
-            .iter()
-            .copied()
-            .find(|quantity| results.differs(*quantity));
-        let varying = dangers
-            .iter()
-            .copied()
-            .find(|quantity| results.varies(*quantity));
-        let stated_or_else = [stated, Quantity::Shortfall]
-            .into_iter()
-            .find(|quantity| results.figures(*quantity).is_some());
-        let danger = differing.or(varying).or(stated_or_else).unwrap_or(stated);
-        let is_untested = self.safeguard.is_some() && !self.is_staged && varying.is_none();
-
-        let price = self
-            .price()
-            .filter(|(results, quantity)| results.differs(*quantity));
-        // A saving must not lead while the runs hint at a harm.
-        let is_no_worse = |harm: &Quantity| {
+    fn lead(&self) -> Lead {
+        let results = &self.results;
+        let is_worse = |harm: &Quantity| {
             results
                 .figures(*harm)
-                .is_none_or(|[own, asked]| asked <= own)
+                .is_some_and(|[own, asked]| asked > own)
         };
-        let hinted = Quantity::HARMS.into_iter().find(|harm| !is_no_worse(harm));
-        let leading_price = price.filter(|_| {
-            differing.is_none() && !is_untested && (hinted.is_none() || self.safeguard.is_none())
-        });
-
-        let reason = self.safeguard.map(|safeguard| safeguard.reason.to_owned());
-        if let Some(headline) = self
-            .without_result()
-            .filter(|_| !differing.is_some_and(Quantity::is_harm))
+        if let Some(danger) = self.dangers().find(|danger| results.differs(*danger)) {
+            Lead::Danger(danger)
+        } else if self.safeguard.is_some()
+            && !self.is_staged
+            && !self.dangers().any(|danger| results.varies(danger))
         {
-            return Answer {
-                headline,
-                second_line: reason.unwrap_or_default(),
-                charts: self.charts(danger),
-                danger,
-                is_untested: false,
-            };
-        }
-
-        let mut headline = match (differing, leading_price, hinted) {
-            _ if is_untested => Phrase {
-                strong: "Nothing in your room tests this number.".to_owned(),
-                rest: String::new(),
-            },
-            (Some(quantity), ..) => self.comparison(results, quantity),
-            (None, Some((results, quantity)), _) => self.comparison(results, quantity),
-            (None, None, Some(harm)) if self.safeguard.is_some() => {
-                let mut phrase = self.comparison(results, harm);
-                phrase.rest += " That is too close to tell.";
-                phrase
-            }
-            (None, None, _) => Phrase {
-                strong: format!(
-                    "{}, little changes {}.",
-                    self.beginnings[1], results.condition
-                ),
-                rest: String::new(),
-            },
-        };
-        let told = differing.or(hinted.filter(|_| self.safeguard.is_some() && !is_untested));
-        let remark = self
-            .other_harm(told)
-            .or_else(|| self.beside(results, danger).filter(|_| told.is_none()));
-        headline.rest = [headline.rest]
+            Lead::Untested
+        } else if let Some(harm) = Quantity::HARMS
             .into_iter()
-            .chain(remark)
-            .collect::<Vec<_>>()
-            .join(" ")
-            .trim()
-            .to_owned();
-
-        let cost = price
-            .filter(|_| leading_price.is_none())
-            .map(|(results, quantity)| self.cost(results, quantity));
-        Answer {
-            headline,
-            second_line: Vec::from_iter(reason.into_iter().chain(cost).chain(self.other_costs()))
-                .join(" "),
-            charts: self.charts(danger),
-            danger,
-            is_untested,
+            .find(is_worse)
+            .filter(|_| self.safeguard.is_some())
+        {
+            Lead::Hint(harm)
+        } else if self
+            .price()
+            .is_some_and(|(results, price)| results.differs(price))
+        {
+            Lead::Price
+        } else {
+            Lead::NoDifference
         }
     }
 
-    /// Returns the runs and the quantity of the price; `None` if the safeguard has none.
-    fn price(&self) -> Option<(&Results, Quantity)> {
-        let results = self.of_price.as_ref().unwrap_or(&self.results);
-        let quantity = match self.safeguard.map(|safeguard| safeguard.price) {
-            Some(Price::Of(quantity) | Price::Under(_, quantity))
-                if results.figures(quantity).is_some() =>
+    /// Returns the quantity of the first chart.
+    fn charted(&self, lead: Lead) -> Quantity {
+        let results = &self.results;
+        let varying = self.dangers().find(|danger| results.varies(*danger));
+        let measured = [self.stated(), Quantity::Shortfall]
+            .into_iter()
+            .find(|quantity| results.figures(*quantity).is_some());
+        match lead {
+            Lead::Danger(quantity) | Lead::Hint(quantity) => quantity,
+            // The trade is then between two costs.
+            Lead::Price
+                if varying.is_none()
+                    && let Some(opposite) = self.opposite() =>
             {
-                quantity
+                opposite
             }
-            Some(Price::Unseen(_)) => return None,
-            _ if !results.differs(Quantity::Messages) && results.differs(Quantity::Bytes) => {
-                Quantity::Bytes
+            Lead::Price | Lead::Untested | Lead::NoDifference => {
+                varying.or(measured).unwrap_or(self.stated())
             }
-            _ => Quantity::Messages,
+        }
+    }
+
+    fn headline(&self, lead: Lead, charted: Quantity) -> Phrase {
+        let results = &self.results;
+        let told = match lead {
+            Lead::Danger(quantity) | Lead::Hint(quantity) => Some(quantity),
+            Lead::Price | Lead::Untested | Lead::NoDifference => None,
         };
-        Some((results, quantity))
+        let harm = self.other_harm(told);
+        // A harm that most runs have in any case still comes first.
+        let usual =
+            harm.filter(|harm| results.is_usual(*harm) && !told.is_some_and(Quantity::is_harm));
+
+        let mut strong = Vec::from_iter(usual.and_then(|harm| beside(results, harm)));
+        let mut rest = Vec::new();
+        match lead {
+            Lead::Danger(quantity) | Lead::Hint(quantity) => {
+                let [of_asked, of_own] = self.comparison(results, quantity);
+                strong.push(of_asked);
+                rest.push(of_own);
+                rest.extend(
+                    (lead == Lead::Hint(quantity)).then(|| "That is too close to tell.".to_owned()),
+                );
+            }
+            Lead::Price => {
+                strong.extend(
+                    self.price()
+                        .map(|(results, price)| self.comparison(results, price)[0].clone()),
+                );
+                strong.extend(self.opposite_cost());
+            }
+            Lead::Untested if usual.is_some() => {
+                strong.push("No value of this number helps in your room.".to_owned());
+            }
+            Lead::Untested => strong.push("Nothing in your room tests this number.".to_owned()),
+            Lead::NoDifference => strong.push(format!(
+                "{}, little changes {}.",
+                self.beginnings[1], results.condition
+            )),
+        }
+
+        match harm {
+            Some(harm) => rest.extend(beside(results, harm).filter(|_| usual.is_none())),
+            None if lead == Lead::Untested && !charted.is_harm() => {
+                rest.push("The differences in the chart may be chance.".to_owned());
+            }
+            None => rest.extend(beside(results, self.stated()).filter(|_| told.is_none())),
+        }
+        rest.retain(|sentence| !sentence.is_empty());
+        Phrase {
+            strong: strong.join(" "),
+            rest: rest.join(" "),
+        }
+    }
+
+    /// Returns a sentence about the other value, and for a harm one about the room's own.
+    fn comparison(&self, results: &Results, quantity: Quantity) -> [String; 2] {
+        let [own, asked] = results.figures(quantity).unwrap_or_default();
+        let [with_own, with_asked] = &self.beginnings;
+        let clause = results.clause(quantity, asked);
+        let condition = results.condition_of(quantity);
+        if quantity.is_harm() {
+            [
+                format!("{with_asked}, {clause}, {condition}."),
+                format!("{with_own}, {}.", results.in_runs(own, false)),
+            ]
+        } else {
+            [
+                format!(
+                    "{with_asked}, {clause} instead of {}, {condition}.",
+                    results.write(quantity, own)
+                ),
+                String::new(),
+            ]
+        }
+    }
+
+    /// Returns a harm besides the one that is `told`: one that differs too, or else one that occurs.
+    fn other_harm(&self, told: Option<Quantity>) -> Option<Quantity> {
+        let results = &self.results;
+        let mut others = Quantity::HARMS
+            .into_iter()
+            .filter(|harm| Some(*harm) != told);
+        let occurs = |harm: &Quantity| {
+            results
+                .figures(*harm)
+                .is_some_and(|[own, asked]| own + asked > 0.0)
+        };
+        let differing = others.clone().find(|harm| results.differs(*harm));
+        // Beside one harm, another that makes no difference would only distract.
+        differing.or_else(|| {
+            others
+                .find(occurs)
+                .filter(|_| !told.is_some_and(Quantity::is_harm))
+        })
     }
 
     /// Says what became of the runs, if most of those of one value could not be measured.
@@ -179,108 +260,85 @@ impl Evidence {
         })
     }
 
-    fn comparison(&self, results: &Results, quantity: Quantity) -> Phrase {
-        let [own, asked] = results.figures(quantity).unwrap_or_default();
-        let [with_own, with_asked] = &self.beginnings;
-        let clause = results.clause(quantity, asked);
-        let condition = &results.condition;
-        if quantity.is_harm() {
-            Phrase {
-                strong: format!("{with_asked}, {clause}, {condition}."),
-                rest: format!("{with_own}, {}.", results.in_runs(own, false)),
+    /// Returns the runs and the quantity of the price; `None` if the safeguard has none.
+    fn price(&self) -> Option<(&Results, Quantity)> {
+        let results = self.of_price.as_ref().unwrap_or(&self.results);
+        let rises = |quantity| results.factor(quantity).map(|factor| factor > 1.0);
+        let quantity = match self.safeguard.map(|safeguard| safeguard.price) {
+            Some(Price::Of(quantity) | Price::Under(_, quantity))
+                if results.figures(quantity).is_some() =>
+            {
+                quantity
             }
-        } else {
-            Phrase {
-                strong: format!(
-                    "{with_asked}, {clause} instead of {}, {condition}.",
-                    results.write(quantity, own)
-                ),
-                rest: String::new(),
+            Some(Price::Unseen(_)) => return None,
+            // Bytes are news only if they do not follow the messages.
+            _ if rises(Quantity::Bytes).is_some()
+                && rises(Quantity::Bytes) != rises(Quantity::Messages) =>
+            {
+                Quantity::Bytes
             }
-        }
-    }
-
-    /// Returns both figures of a quantity as a sentence that follows the headline.
-    fn beside(&self, results: &Results, quantity: Quantity) -> Option<String> {
-        let [own, asked] = results.figures(quantity)?;
-        let clause = capital(&results.clause(quantity, asked));
-        Some(match results.write(quantity, own) {
-            same if same == results.write(quantity, asked) => format!("{clause}, either way."),
-            _ if own == 0.0 && quantity.is_harm() => format!("{clause}, against none."),
-            own => format!("{clause}, against {own}."),
-        })
-    }
-
-    /// Tells of a harm that the headline does not: one that differs too, or else one that both values have.
-    fn other_harm(&self, told: Option<Quantity>) -> Option<String> {
-        let results = &self.results;
-        let others = Quantity::HARMS
-            .into_iter()
-            .filter(|harm| Some(*harm) != told);
-        let occurs = |harm: &Quantity| {
-            results
-                .figures(*harm)
-                .is_some_and(|[own, asked]| own + asked > 0.0)
+            _ => Quantity::Messages,
         };
-        let harm = others.clone().find(|harm| results.differs(*harm));
-        // Once one harm has a clear difference, one that has none would only distract.
-        let harm = harm.or_else(|| {
-            others
-                .filter(|_| told.is_none_or(|told| !told.is_harm()))
-                .find(occurs)
-        })?;
-        self.beside(results, harm)
+        Some((results, quantity))
     }
 
-    fn cost(&self, results: &Results, quantity: Quantity) -> String {
-        let [own, asked] = results.figures(quantity).unwrap_or_default();
+    fn cost(&self) -> Option<String> {
+        let (results, quantity) = self
+            .price()
+            .filter(|(results, quantity)| results.differs(*quantity))?;
+        let [own, asked] = results.figures(quantity)?;
         let condition = if self.of_price.is_some() {
             format!(", {}", results.condition)
         } else {
             String::new()
         };
-        format!(
+        Some(format!(
             "With the change, {} instead of {}{condition}.",
             results.clause(quantity, asked),
             results.write(quantity, own)
-        )
+        ))
     }
 
-    /// Tells what the number of messages hides: that the bytes go the other way, or that one of the two never stops sending.
-    fn other_costs(&self) -> Option<String> {
+    /// Returns the messages, if the price is in bytes because those go the other way.
+    fn opposite(&self) -> Option<Quantity> {
+        let (results, price) = self.price().filter(|_| self.safeguard.is_none())?;
+        (price == Quantity::Bytes && results.differs(Quantity::Messages))
+            .then_some(Quantity::Messages)
+    }
+
+    fn opposite_cost(&self) -> Option<String> {
+        let (results, quantity) = (&self.results, self.opposite()?);
+        let [own, asked] = results.figures(quantity)?;
+        Some(format!(
+            "But {} instead of {}.",
+            results.clause(quantity, asked),
+            results.write(quantity, own)
+        ))
+    }
+
+    /// Says which of the two never stops sending, if only one does. A total hides that.
+    fn endless_talk(&self) -> Option<String> {
         let results = &self.results;
         let goes_on = results.compared.map(|column| {
             results.columns[column].iter().all(
                 |(_, reading)| matches!(reading, Reading::Measured(_, cost) if cost.over.is_some()),
             )
         });
-        if self.safeguard.is_some() {
-            return None;
-        }
-        if goes_on[0] != goes_on[1] {
-            return Some(format!(
-                "{}, the nodes go on sending after that.",
-                self.beginnings[usize::from(goes_on[1])]
-            ));
-        }
-        let rises = |quantity| {
-            results
-                .figures(quantity)
-                .filter(|_| results.differs(quantity))
-                .map(|[own, asked]| asked > own)
-        };
-        self.beside(results, Quantity::Bytes).filter(|_| {
-            rises(Quantity::Messages)
-                .zip(rises(Quantity::Bytes))
-                .is_some_and(|(a, b)| a != b)
-        })
+        let side = goes_on
+            .iter()
+            .position(|it| *it)
+            .filter(|_| goes_on[0] != goes_on[1] && self.safeguard.is_none())?;
+        Some(format!(
+            "{}, the nodes go on sending after that.",
+            self.beginnings[side]
+        ))
     }
 
     fn charts(&self, danger: Quantity) -> [Chart; 2] {
-        let heading = if self.safeguard.is_some() || danger.is_harm() {
-            "The danger"
-        } else {
-            "The time"
+        let heading = match danger {
+            _ if self.safeguard.is_some() || danger.is_harm() => "The danger",
+            Quantity::Time => "The time",
+            _ => "The messages",
         };
         let price = match (
             self.price(),
@@ -304,4 +362,15 @@ impl Evidence {
             price,
         ]
     }
+}
+
+/// Returns both figures of a quantity in one sentence.
+fn beside(results: &Results, quantity: Quantity) -> Option<String> {
+    let [own, asked] = results.figures(quantity)?;
+    let clause = capital(&results.clause(quantity, asked));
+    Some(match results.write(quantity, own) {
+        same if same == results.write(quantity, asked) => format!("{clause}, either way."),
+        _ if own == 0.0 && quantity.is_harm() => format!("{clause}, against none."),
+        own => format!("{clause}, against {own}."),
+    })
 }

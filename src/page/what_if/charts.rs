@@ -68,7 +68,11 @@ impl Chart {
         });
         Self {
             heading,
-            title: format!("{}, {}", results.title(quantity), results.condition),
+            title: format!(
+                "{}, {}",
+                results.title(quantity),
+                results.condition_of(quantity)
+            ),
             columns: columns.collect(),
         }
     }

@@ -227,11 +227,16 @@ impl Inquiry {
             None if self.is_own_room() => "in your room".to_owned(),
             None => "in a new room".to_owned(),
         };
-        Results::new(
-            series.plans[first].focus,
-            columns.collect(),
-            compared,
-            words,
+        let change = &self.variant().change;
+        let plan = &series.plans[first];
+        let results = Results {
+            is_per_node: matches!(change, Change::Size { .. } | Change::Crowd(_)),
+            ..Results::new(plan.focus, columns.collect(), compared, words)
+        };
+        // The wait is the very thing that a question about the fault asks for.
+        results.waiting_for(
+            plan.time_to_repair()
+                .filter(|_| condition.is_none() && !matches!(change, Change::Without(_))),
         )
     }
 

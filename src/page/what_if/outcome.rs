@@ -182,7 +182,7 @@ pub(crate) fn figures(focus: Focus, reading: &Reading) -> (Phrase, String) {
     let mut details = Vec::new();
     match (focus, finding.error_ppm, finding.overlay) {
         (Focus::Crash(_) | Focus::Trust, ..) => {
-            details.push(false_verdicts(finding.false_verdicts))
+            details.push(false_verdicts(finding.false_verdicts));
         }
         (Focus::Guesses, Some(ppm), _) => {
             details.push(format!("at the end up to {} off", error(ppm as f64 / 1e4)));

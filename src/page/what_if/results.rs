@@ -24,6 +24,10 @@ pub(crate) struct Results {
     pub condition: String,
     /// All rooms go on talking, so that traffic is a rate. Otherwise it is the total until a room has settled.
     pub is_rate: bool,
+    /// The rooms differ in size, so that traffic is that of one node.
+    pub is_per_node: bool,
+    /// The time from the event to a repair that both rooms have waited for. Times are counted from there.
+    pub repair: Option<Span>,
 }
 
 impl Results {
@@ -37,11 +41,22 @@ impl Results {
             |(_, reading): &Run| matches!(reading, Reading::Measured(_, Cost { over: None, .. }));
         Self {
             is_rate: !columns.iter().flatten().any(is_total),
+            is_per_node: false,
+            repair: None,
             focus,
             columns,
             compared,
             condition,
         }
+    }
+
+    /// Counts times from a repair so long after the event, if both values usually get there only after it.
+    pub(crate) fn waiting_for(mut self, repair: Option<Span>) -> Self {
+        let times = self.figures(Quantity::Time);
+        self.repair = repair.filter(|repair| {
+            times.is_some_and(|times| times.iter().all(|time| *time > repair.as_secs_f64()))
+        });
+        self
     }
 
     /// Returns what a run shows of a quantity. For a harm, that is 1 or 0.
@@ -56,19 +71,27 @@ impl Results {
     }
 
     fn measured(&self, quantity: Quantity, finding: &Finding, cost: &Cost) -> Option<f64> {
+        let nodes = if self.is_per_node {
+            finding.entries.1.max(1)
+        } else {
+            1
+        };
         let traffic = |count: u64| {
-            if self.is_rate {
-                cost.per_second(count)
+            let of_all = if self.is_rate {
+                cost.per_second(count)?
             } else {
-                Some(count as f64)
-            }
+                count as f64
+            };
+            Some(of_all / nodes as f64)
         };
         match quantity {
             Quantity::Storm => Some(0.0),
             Quantity::FalseVerdict => Some((finding.false_verdicts > 0).into()),
             Quantity::Comeback => Some(finding.comeback.is_some().into()),
             Quantity::Shortfall => Some((finding.missing() > 0).into()),
-            Quantity::Time => finding.time.map(Span::as_secs_f64),
+            Quantity::Time => Some(
+                (finding.time?.as_secs_f64() - self.repair.map_or(0.0, Span::as_secs_f64)).max(0.0),
+            ),
             Quantity::Messages => traffic(cost.messages),
             Quantity::Bytes => traffic(cost.bytes?),
             Quantity::Copies => Some(finding.copies? as f64),
@@ -106,6 +129,19 @@ impl Results {
 
     pub(crate) fn differs(&self, quantity: Quantity) -> bool {
         self.differs_in(quantity, self.compared[1])
+    }
+
+    /// Returns whether most runs of both values have a harm.
+    pub(crate) fn is_usual(&self, harm: Quantity) -> bool {
+        self.figures(harm)
+            .is_some_and(|counts| counts.iter().all(|count| 2.0 * count > self.seeds() as f64))
+    }
+
+    /// Returns the factor by which the other value's figure exceeds the room's own; `None` unless they differ.
+    pub(crate) fn factor(&self, quantity: Quantity) -> Option<f64> {
+        self.figures(quantity)
+            .filter(|_| self.differs(quantity))
+            .map(|[own, asked]| asked / own)
     }
 
     /// Returns whether any value differs from the room's own.

@@ -150,7 +150,7 @@ impl Stage {
                 }),
                 Some(Statement::Run(Until::For(span))) => now = now + span,
                 Some(Statement::Run(Until::Rounds(count))) => {
-                    now = now + Span::from_micros(round.as_micros() * u64::from(count))
+                    now = now + Span::from_micros(round.as_micros() * u64::from(count));
                 }
                 None => {}
                 Some(_) => unreachable!("a test stages every condition"),

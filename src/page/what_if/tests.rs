@@ -5,6 +5,7 @@ use super::outcome::{figures, of_two_runs};
 use super::pair::Pair;
 use super::premise::Premise;
 use super::questions::{Question, questions};
+use super::stage::Stage;
 use crate::analysis::measures::own::Focus;
 use crate::analysis::news::Audience;
 use crate::base::time::{Span, elapsed};
@@ -453,6 +454,13 @@ fn assert_every_question_is_answered(premise: &Premise, room: &str) {
         "{subjects:?}"
     );
     for question in questions(premise).0 {
+        if let Some(safeguard) = question.safeguard {
+            let stage = Stage::of(premise, safeguard.number, safeguard.danger, safeguard.harm);
+            let staged = finished(Measurement::of(
+                stage.plan(&question.variants[question.first].change),
+            ));
+            assert_eq!(staged.trial.refused, [], "{} in\n{room}", question.subject);
+        }
         let is_race = question.subject == "the protocol";
         for (index, variant) in question.variants.iter().enumerate() {
             if index == question.own || !is_race && index != question.first {

@@ -23,7 +23,7 @@ impl Results {
             Quantity::Time => elapsed(Span::from_micros((figure * 1e6).round() as u64)),
             Quantity::Bytes => bytes(figure.round() as u64),
             Quantity::Entries => rate(figure),
-            Quantity::Messages if self.is_rate => rate(figure),
+            Quantity::Messages if self.is_rate || self.is_per_node => rate(figure),
             _ => grouped(figure.round() as u64),
         }
     }
@@ -72,22 +72,48 @@ impl Results {
     /// Returns a figure as a clause.
     pub(super) fn clause(&self, quantity: Quantity, figure: f64) -> String {
         let written = self.write(quantity, figure);
+        let amount = if quantity == Quantity::Messages {
+            format!("{written} messages")
+        } else {
+            written.clone()
+        };
+        let sender = if self.is_per_node {
+            "a node"
+        } else {
+            "the room"
+        };
         match quantity {
             Quantity::Time => format!("{} after {written}", self.goal()),
-            Quantity::Messages if self.is_rate => {
-                format!("the room sends {written} messages a second")
+            Quantity::Messages | Quantity::Bytes if self.is_rate => {
+                format!("{sender} sends {amount} a second")
             }
-            Quantity::Messages => format!("it takes {written} messages"),
-            Quantity::Bytes if self.is_rate => format!("the room sends {written} a second"),
-            Quantity::Bytes => format!("it takes {written}"),
+            Quantity::Messages | Quantity::Bytes if self.is_per_node => {
+                format!("a node sends {amount}")
+            }
+            Quantity::Messages | Quantity::Bytes => format!("it takes {amount}"),
             Quantity::Copies => format!("the book is sent {written} times"),
             Quantity::Entries => format!("a node keeps {written} others in its lists"),
             harm => format!("{} {}", self.harm(harm), self.in_runs(figure, true)),
         }
     }
 
+    /// Returns the condition of a figure.
+    pub(super) fn condition_of(&self, quantity: Quantity) -> String {
+        let is_after_repair = quantity == Quantity::Time && self.repair.is_some();
+        format!(
+            "{}{}",
+            self.condition,
+            if is_after_repair {
+                ", counted from the repair"
+            } else {
+                ""
+            }
+        )
+    }
+
     /// Returns the title of a chart.
     pub(super) fn title(&self, quantity: Quantity) -> String {
+        let each = if self.is_per_node { " of one node" } else { "" };
         let period = if self.is_rate {
             "a second"
         } else {
@@ -95,8 +121,8 @@ impl Results {
         };
         match quantity {
             Quantity::Time => format!("time until {}", self.goal()),
-            Quantity::Messages => format!("messages {period}"),
-            Quantity::Bytes => format!("bytes {period}"),
+            Quantity::Messages => format!("messages{each} {period}"),
+            Quantity::Bytes => format!("bytes{each} {period}"),
             Quantity::Copies => "copies of the book".to_owned(),
             Quantity::Entries => "others in a node's lists".to_owned(),
             harm => format!("runs of {} in which {}", self.seeds(), self.harm(harm)),

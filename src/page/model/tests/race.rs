@@ -147,7 +147,7 @@ fn a_headline_counts_neither_earlier_verdicts_nor_dead_watchers_as_noticing() {
     for (change, outcome) in [
         (
             "at 11s loss 100%",
-            "all have declared the node dead before it fails",
+            "a living node is declared dead in 20 of 20 runs",
         ),
         (
             "at 11s stop",

@@ -381,7 +381,7 @@ fn a_rival_comes_when_the_room_has_switched_its_protocol() {
 fn the_room_and_what_if_count_from_the_pick() {
     let mut tab = after(&["run 11s", "book ada Kim", "run 12s"]);
     let said = caption(&tab);
-    act(&mut tab, WhatIfAction::Open);
+    act(&mut tab, WhatIfAction::Type("loss 10%".to_owned()));
     let time = rooms(&tab)[0]
         .result
         .rest

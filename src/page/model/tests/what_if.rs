@@ -52,7 +52,8 @@ pub(super) fn ask(tab: &mut Tab, subject: &str) {
 
 #[track_caller]
 fn assert_says(tab: &Tab, words: &str) {
-    assert!(caption(tab).contains(words), "{}", caption(tab));
+    let said = format!("{} {}", caption(tab), tab.model.caption().second_line);
+    assert!(said.contains(words), "{said}");
 }
 
 /// Chooses a protocol, gives some commands, and asks a question.
@@ -192,6 +193,11 @@ fn a_danger_that_needs_more_nodes_says_so_and_any_room_can_grow() {
         "32",
     );
     assert_says(&tab, "With 32 nodes, all agree after ");
+    assert!(
+        view(&tab).charts.as_ref().unwrap()[1]
+            .title
+            .contains(" of one node ")
+    );
     act(&mut tab, WhatIfAction::Keep);
     assert_eq!(
         (
@@ -200,6 +206,32 @@ fn a_danger_that_needs_more_nodes_says_so_and_any_room_can_grow() {
         ),
         (32, "10%".to_owned())
     );
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn a_typed_change_is_timed_from_the_heal_and_a_burst_is_no_rate() {
+    let split = "partition ada,grace | edsger,barbara,leslie; book leslie Kim; run 10 rounds; heal; run 10 rounds";
+    for (protocol, lines, change, words) in [
+        (
+            "anti-entropy",
+            split,
+            "protocol anti-entropy push",
+            "counted from the repair",
+        ),
+        (
+            "crdt",
+            "run 1s",
+            "protocol crdt op",
+            "As it is, the nodes go on sending after that.",
+        ),
+    ] {
+        let mut tab = open("?explore");
+        choose(&mut tab, named(protocol));
+        tab.give(lines);
+        act(&mut tab, WhatIfAction::Type(change.to_owned()));
+        assert_says(&tab, words);
+    }
 }
 
 #[test]
@@ -276,7 +308,11 @@ fn it_is_answered_while_the_room_plays() {
     let mut tab = open(TELL_A_FEW);
     tab.act(Action::Time(TimeAction::Play));
     // Without a clock, a frame does a single slice of the work.
-    tab.wait(20_000);
+    for _ in 0..600 {
+        if view(&tab).progress.is_some() {
+            tab.wait(1_000);
+        }
+    }
     assert!(
         tab.model.session.playback.is_playing && caption(&tab).starts_with("With fanout 2"),
         "{}",

@@ -220,37 +220,6 @@ fn a_room_tests_a_number_if_any_of_its_values_makes_a_difference() {
 }
 
 #[test]
-fn bytes_are_the_price_or_are_mentioned_where_messages_hide_them() {
-    let heavy = Runs {
-        bytes: 3_000,
-        ..USUAL
-    };
-    assert!(answer(heavy, None).charts[1].title.starts_with("bytes"));
-    assert_eq!(
-        answer(
-            Runs {
-                messages: 50,
-                ..heavy
-            },
-            None
-        )
-        .second_line,
-        "It takes 3.0 kB, against 1.0 kB."
-    );
-    assert_eq!(
-        answer(
-            Runs {
-                messages: 200,
-                ..heavy
-            },
-            None
-        )
-        .second_line,
-        ""
-    );
-}
-
-#[test]
 fn runs_without_a_result_claim_nothing() {
     let mut evidence = evidence(&[USUAL; 2], None);
     for (_, reading) in &mut evidence.results.columns[1][..11] {
@@ -306,4 +275,88 @@ fn times_keep_their_dots_and_harms_are_a_share_of_all_runs() {
         ),
         (0.25, 0, Some(0))
     );
+}
+
+#[test]
+fn bytes_are_the_price_unless_they_follow_the_messages() {
+    let heavy = Runs {
+        bytes: 3_000,
+        ..USUAL
+    };
+    let charted = |other| {
+        answer(other, None)
+            .charts
+            .map(|chart| chart.title.split(' ').next().unwrap().to_owned())
+    };
+    assert_eq!(charted(heavy), ["time", "bytes"]);
+    assert_eq!(
+        charted(Runs {
+            messages: 200,
+            ..heavy
+        }),
+        ["time", "messages"]
+    );
+
+    let trade = Runs {
+        messages: 50,
+        ..heavy
+    };
+    assert_eq!(charted(trade), ["messages", "bytes"]);
+    assert_eq!(
+        answer(trade, None).headline.strong,
+        "With B, it takes 3.0 kB instead of 1.0 kB, here. But it takes 50 messages instead of 100."
+    );
+    assert!(
+        answer(
+            Runs {
+                millis: 9_000,
+                ..trade
+            },
+            None
+        )
+        .second_line
+        .ends_with("But it takes 50 messages instead of 100.")
+    );
+}
+
+#[test]
+fn a_harm_that_both_values_usually_have_comes_first() {
+    let bad = Runs {
+        accused: 11,
+        ..USUAL
+    };
+    let strong = |other, is_staged| evidence(&[bad, other], is_staged).answer().headline.strong;
+    let harm = "A living node is declared dead in 11 of 20 runs, either way.";
+    assert_eq!(
+        strong(
+            Runs {
+                millis: 8_000,
+                ..bad
+            },
+            None
+        ),
+        format!("{harm} With B, all have heard after 8.1 s instead of 4.1 s, here.")
+    );
+    assert_eq!(
+        strong(bad, Some(false)),
+        format!("{harm} No value of this number helps in your room.")
+    );
+    assert!(strong(Runs { accused: 10, ..bad }, None).starts_with("With B"));
+}
+
+#[test]
+fn times_are_counted_from_a_repair_only_if_both_values_wait_for_it() {
+    let times = |millis| {
+        results(&[
+            USUAL,
+            Runs {
+                millis: 5_000,
+                ..USUAL
+            },
+        ])
+        .waiting_for(Some(Span::from_millis(millis)))
+        .figures(Quantity::Time)
+    };
+    let tenths = |millis| times(millis).unwrap().map(|time| (time * 10.0).round());
+    assert_eq!([tenths(4_000), tenths(4_500)], [[1.0, 11.0], [41.0, 51.0]]);
 }
