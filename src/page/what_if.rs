@@ -329,7 +329,9 @@ impl WhatIf {
         let typed = replay::Change::typed(&self.typed)
             .ok()
             .filter(|_| self.refusal.is_none());
-        questions.extend(typed.map(|change| Question::typed(&self.typed, change)));
+        questions.extend(typed.map(|change| {
+            Question::typed(&self.typed, change).naming_resets(&self.typed, premise.room.choice())
+        }));
         for run in history.runs().iter().filter(|run| run.id != current.id) {
             let question = Question::of_run(&premise, &name_of(run), timetable_of(run));
             if question.is_some()

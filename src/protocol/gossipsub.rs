@@ -131,8 +131,8 @@ const SAFEGUARDS: &[Safeguard] = &[
         reason: "Announcements bring a book to those whom the mesh has missed.",
         compared: [1, 6],
         danger: Condition::new(
-            "when half the messages are lost",
-            "run 12 rounds; loss 50%; book 8001 Gossip",
+            "when a node is cut off for 5 s",
+            "run 12 rounds; isolate 8003; book 8001 Gossip; run 5s; heal",
         )
         .among(12),
         harm: Quantity::Shortfall,
@@ -144,6 +144,7 @@ const SAFEGUARDS: &[Safeguard] = &[
             "when a node is cut off for 2 s",
             "run 12 rounds; isolate 8003; book 8001 Gossip; run 2s; heal",
         ),
+        compared: [30_000_000, 3_000_000],
         ..Safeguard::ROUND_OF_RUMORS
     },
 ];

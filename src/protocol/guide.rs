@@ -188,6 +188,8 @@ pub(crate) struct Guide {
     pub(crate) rules_with_numbers: &'static [(u8, &'static [Piece])],
     /// Why each of those numbers is there, and the round, and any other option that has a danger. The first is asked about first.
     pub(crate) safeguards: &'static [Safeguard],
+    /// Why *What if* gives it one book before the one that it measures, if it has to. One sentence.
+    pub(crate) first_book: Option<&'static str>,
     /// Returns the title of its rules under some options, if they make it another protocol.
     pub(crate) title_for_options: fn(Options<'_>) -> Option<&'static str>,
     /// What each of its [packet kinds](ProtocolInfo::kinds) says, in plain words. `{}` stands for the contents, `{about}` for the node that
@@ -228,6 +230,7 @@ impl Guide {
         rule_for_options: |_, _| None,
         rules_with_numbers: &[],
         safeguards: &[],
+        first_book: None,
         title_for_options: |_| None,
         arrows: &[],
         unit: |_| VERSION,

@@ -162,6 +162,7 @@ impl Protocol for State {
         )],
         arrows: &["{}", "I have {}", "graft: send me {}", "prune: I had it"],
         safeguards: SAFEGUARDS,
+        first_book: Some("Plumtree first gets another book, which mends its tree."),
         labels: &["Wait (ms)", "Threshold"],
         needs_rounds: false,
         patience: Some(|config, _| {

@@ -9,7 +9,8 @@ use crate::analysis::standing::links_to_the_dead;
 use crate::base::time::{SimTime, Span};
 use crate::command::Command;
 use crate::message::{Liveness, NodeId};
-use crate::protocol::Question;
+use crate::protocol::guide::running;
+use crate::protocol::{Layer, Question};
 use crate::runs::trial::{
     LOOKS, Observer, ROUNDS_MAX, Stop, Trial, is_all_right, is_telling, never_rests,
 };
@@ -28,6 +29,7 @@ pub(crate) struct Measurement {
     pub plan: Plan,
     pub trial: Trial,
     notes: Notes,
+    has_had_first_book: bool,
     /// `None` before the event.
     watch: Option<Watch>,
     reading: Option<Reading>,
@@ -88,6 +90,7 @@ impl Measurement {
             trial: Trial::of(plan.room.clone()),
             plan,
             notes: Notes::default(),
+            has_had_first_book: false,
             watch: None,
             reading: None,
         }
@@ -144,11 +147,32 @@ impl Measurement {
                 .trial
                 .advance(since - Span::from_micros(1), &mut self.notes)
                 .then_some(since),
-            None => self
-                .trial
-                .wait_for(Stop::Settled, &mut self.notes)
-                .then(|| self.trial.run.now()),
+            None => {
+                let is_settled = self.trial.wait_for(Stop::Settled, &mut self.notes);
+                (is_settled && !self.plan_first_book()).then(|| self.trial.run.now())
+            }
         }
+    }
+
+    /// Plans a book before the measured one, if the protocol needs that and has not had it. Returns whether it has.
+    fn plan_first_book(&mut self) -> bool {
+        let Some(Command::Book { target, .. }) = &self.plan.added else {
+            return false;
+        };
+        let protocol = running(self.trial.run.choice(), Layer::Dissemination);
+        let is_due = !self.has_had_first_book
+            && protocol.is_some_and(|entry| entry.guide.first_book.is_some());
+        if is_due {
+            self.has_had_first_book = true;
+            self.trial.plan(
+                self.trial.run.now(),
+                Command::Book {
+                    target: target.clone(),
+                    title: "Rehearsal".to_owned(),
+                },
+            );
+        }
+        is_due
     }
 
     fn begin_watch(&mut self, since: SimTime) -> Watch {

@@ -1,4 +1,4 @@
-//! Charts of many runs, in which some are marked: a dot for each run, or a curve for each series.
+//! Charts of many runs, in which one is marked: a dot for each run, or a curve for each series.
 
 use super::{Plot, label_width};
 use crate::analysis::film::disc;
@@ -11,8 +11,6 @@ use crate::draw::svg::Shape;
 const TITLE_PX: f64 = 20.0;
 /// The space between the sides of a plot and its outer columns. The style sheet lines up the slider with these.
 const INSET_PX: f64 = 14.0;
-/// The height of the row for runs that have no end.
-const ENDLESS_ROW_PX: f64 = 24.0;
 /// The most columns that all have a label.
 const LABELLED_MAX: usize = 8;
 
@@ -24,59 +22,22 @@ fn titled_plot(title: &str, (width, height): Size, until: SimTime) -> (Plot, Vec
     (plot, vec![Shape::text("heading", (4.0, 14.0), title)])
 }
 
-/// A run that stands out among the dots.
-#[derive(Clone, Copy, Debug)]
-pub(crate) struct Marked {
-    pub column: usize,
-    pub result: f64,
-    pub label: Option<&'static str>,
-    pub class: &'static str,
-}
-
-impl Marked {
-    pub(crate) fn this_run((column, result): (usize, f64)) -> Self {
-        Self {
-            column,
-            result,
-            label: Some("this run"),
-            class: "this-run",
-        }
-    }
-}
-
-/// Returns a dot for each run, and the centres of the dots by column. The axis reaches at least `most`. An infinite result has a row
-/// above the others.
+/// Returns a dot for each run, and a mark for this run, by its column and its result. The axis reaches at least `most`.
 pub(crate) fn dots(
     title: &str,
     columns: &[Column<f64>],
-    marked: &[Marked],
+    this_run: Option<(usize, f64)>,
     most: f64,
     size: Size,
-) -> (Vec<Shape>, Vec<Vec<Spot>>) {
-    let (mut plot, mut shapes) = titled_plot(title, size, SimTime::ZERO);
-    let results = columns
-        .iter()
-        .flat_map(|(_, results)| results)
-        .copied()
-        .chain(marked.iter().map(|it| it.result));
-    let endless_y = plot.top;
-    if results.clone().any(f64::is_infinite) {
-        plot.row(1.0, "no end".to_owned(), &mut shapes);
-        plot.top += ENDLESS_ROW_PX;
-        plot.height = (plot.height - ENDLESS_ROW_PX).max(1.0);
-    }
+) -> Vec<Shape> {
+    let (plot, mut shapes) = titled_plot(title, size, SimTime::ZERO);
+    let results = columns.iter().flat_map(|(_, results)| results).copied();
     let highest = results
-        .filter(|result| result.is_finite())
+        .chain(this_run.map(|(_, result)| result))
         .fold(most, f64::max);
     let (grid, top) = plot.count_grid(highest.ceil() as u64);
     shapes.extend(grid);
-    let y = |result: f64| {
-        if result.is_finite() {
-            plot.y(result / top)
-        } else {
-            endless_y
-        }
-    };
+    let y = |result: f64| plot.y(result / top);
 
     // Two columns stand in the middle of their halves.
     let inset = if columns.len() == 2 {
@@ -104,21 +65,22 @@ pub(crate) fn dots(
     let discs = spots.iter().flatten().map(|spot| disc(*spot, 2.0));
     shapes.push(Shape::path("other-runs", discs.collect::<String>()));
 
-    for mark in marked {
-        let (x, y) = (x(mark.column), y(mark.result));
-        let side = if 2 * mark.column < columns.len() {
+    if let Some((column, result)) = this_run {
+        let (x, y) = (x(column), y(result));
+        let side = if 2 * column < columns.len() {
             42.0
         } else {
             -42.0
         };
         let down = if y < plot.top + 20.0 { 18.0 } else { -14.0 };
-        shapes.push(Shape::circle(mark.class, (x, y), 5.5));
-        shapes.extend(
-            mark.label
-                .map(|label| Shape::text("this-run-label middle", (x + side, y + down), label)),
-        );
+        shapes.push(Shape::circle("this-run", (x, y), 5.5));
+        shapes.push(Shape::text(
+            "this-run-label middle",
+            (x + side, y + down),
+            "this run",
+        ));
     }
-    (shapes, spots)
+    shapes
 }
 
 /// Returns a curve for each column, and the `marked` one. A curve is the times at which each of `steps` parts of the nodes had heard.

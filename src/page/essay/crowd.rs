@@ -218,15 +218,13 @@ impl CrowdFigure {
             let marked = shown
                 .and_then(measure.of)
                 .map(|result| (self.position, result));
-            let marked = marked.map(runs::Marked::this_run);
-            let (shapes, _) = runs::dots(
+            charts.push(runs::dots(
                 measure.title,
                 &columns,
-                marked.as_slice(),
+                marked,
                 measure.most,
                 size,
-            );
-            charts.push(shapes);
+            ));
         }
 
         let placed = charts.into_iter().enumerate();

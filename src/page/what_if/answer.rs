@@ -13,6 +13,8 @@ pub(crate) struct Evidence {
     pub safeguard: Option<&'static Safeguard>,
     /// The condition is the safeguard's danger, and not the visitor's room as it is.
     pub is_staged: bool,
+    /// The book or the crash that is measured is the visitor's, and was not added.
+    pub has_visitors_event: bool,
     pub results: Results,
     /// The runs of a price that has a condition of its own.
     pub of_price: Option<Results>,
@@ -80,10 +82,7 @@ impl Evidence {
     fn dangers(&self) -> impl Iterator<Item = Quantity> {
         let stated = self.stated();
         // Where time is the price, a hasty verdict only looks quick.
-        let has_time = !self.is_staged
-            && self
-                .price()
-                .is_none_or(|(_, price)| price != Quantity::Time);
+        let has_time = !self.is_staged && !self.is_price_time();
         let harms = stated
             .is_harm()
             .then_some(stated)
@@ -101,6 +100,9 @@ impl Evidence {
                 .figures(*harm)
                 .is_some_and(|[own, asked]| asked > own)
         };
+        // A safeguard that fails with both values would look like waste.
+        let has_failed =
+            self.safeguard.is_some() && self.stated().is_harm() && results.is_usual(self.stated());
         if let Some(danger) = self.dangers().find(|danger| results.differs(*danger)) {
             Lead::Danger(danger)
         } else if self.safeguard.is_some()
@@ -114,9 +116,10 @@ impl Evidence {
             .filter(|_| self.safeguard.is_some())
         {
             Lead::Hint(harm)
-        } else if self
-            .price()
-            .is_some_and(|(results, price)| results.differs(price))
+        } else if !has_failed
+            && self
+                .price()
+                .is_some_and(|(results, price)| results.differs(price))
         {
             Lead::Price
         } else {
@@ -178,6 +181,15 @@ impl Evidence {
             Lead::Untested if usual.is_some() => {
                 strong.push("No value of this number helps in your room.".to_owned());
             }
+            Lead::Untested
+                if self.has_visitors_event
+                    && self.is_price_time()
+                    && results.differs(Quantity::Time) =>
+            {
+                strong
+                    .push("Your room has the price of this number, but not its danger.".to_owned());
+                strong.push(self.comparison(results, Quantity::Time)[0].clone());
+            }
             Lead::Untested => strong.push("Nothing in your room tests this number.".to_owned()),
             Lead::NoDifference => strong.push(format!(
                 "{}, little changes {}.",
@@ -190,7 +202,10 @@ impl Evidence {
             None if lead == Lead::Untested && !charted.is_harm() => {
                 rest.push("The differences in the chart may be chance.".to_owned());
             }
-            None => rest.extend(beside(results, self.stated()).filter(|_| told.is_none())),
+            None if told.is_none() => rest.extend(
+                beside(results, self.stated()).or_else(|| beside(results, Quantity::Shortfall)),
+            ),
+            None => {}
         }
         rest.retain(|sentence| !sentence.is_empty());
         Phrase {
@@ -280,6 +295,11 @@ impl Evidence {
             _ => Quantity::Messages,
         };
         Some((results, quantity))
+    }
+
+    fn is_price_time(&self) -> bool {
+        self.price()
+            .is_some_and(|(_, price)| price == Quantity::Time)
     }
 
     fn cost(&self) -> Option<String> {

@@ -10,6 +10,8 @@ use crate::page::remake::calm_copy::{Kept, calm_copy};
 use crate::page::remake::named;
 use crate::page::remake::replay::{Change, Replay, with_round_of_race};
 use crate::page::rules::rule_numbers::span_in_words;
+use crate::protocol::Layer;
+use crate::protocol::guide::running;
 use crate::runs::trial::Timetable;
 use crate::simulation::Status;
 use crate::simulation::recording::TimedCommand;
@@ -23,6 +25,8 @@ pub(crate) struct Pair {
     pub counted: String,
     /// What else differs between them, a sentence each.
     pub remarks: Vec<String>,
+    /// Why a room gets another book before the one that is added.
+    pub first_book: Option<&'static str>,
     /// What the first has that the visitor's room has not: "rounds of 1 s".
     pub our_change: Option<String>,
     /// The visitor's commands that the second lacks, although the change does not take them out.
@@ -61,8 +65,10 @@ impl Pair {
             room: replay.timetable,
             ..ours.clone()
         };
+        let plans = [ours, theirs];
         Self {
-            plans: [ours, theirs],
+            first_book: plans.iter().find_map(first_book),
+            plans,
             counted,
             remarks: replay.remarks,
             our_change,
@@ -92,6 +98,7 @@ impl Pair {
 
     fn of_new_rooms(plans: [Plan; 2], remark: String) -> Self {
         Self {
+            first_book: plans.iter().find_map(first_book),
             plans,
             counted: String::new(),
             remarks: vec![remark],
@@ -99,6 +106,22 @@ impl Pair {
             left_out: Vec::new(),
         }
     }
+}
+
+fn first_book(plan: &Plan) -> Option<&'static str> {
+    let is_added = plan.since.is_none() && matches!(plan.focus, Focus::Book(_));
+    let config = plan
+        .room
+        .commands
+        .iter()
+        .rev()
+        .find_map(|given| match &given.command {
+            Command::Protocol(config) => Some(config),
+            _ => None,
+        });
+    running(config.filter(|_| is_added)?, Layer::Dissemination)?
+        .guide
+        .first_book
 }
 
 /// Returns a plan with a new book or crash, if the premise's event would not show what the change does.

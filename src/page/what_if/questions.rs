@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::premise::{Premise, is_fault, name_of};
 use crate::analysis::measures::own::Focus;
-use crate::base::english::counted;
+use crate::base::english::{counted, listed};
 use crate::base::ratio::Ratio;
 use crate::base::sort;
 use crate::base::text::printable;
@@ -19,9 +19,9 @@ use crate::page::rules::rule_numbers::{
     ROUND_LABEL, RuleNumber, RuleNumbers, RulePiece, TTL_LABEL, option_number, span_in_words,
 };
 use crate::page::rules::switches::Switches;
-use crate::protocol::Layer;
 use crate::protocol::guide::{Entry, Purpose, entries, running};
 use crate::protocol::safeguard::{Number, Safeguard};
+use crate::protocol::{Layer, ProtocolConfig};
 use crate::runs::trial::Timetable;
 use crate::simulation::Simulation;
 
@@ -148,6 +148,31 @@ impl Question {
             ["without", "with it"],
             change,
         )
+    }
+
+    /// Returns it with the options that typed `lines` reset without naming them, in a room that runs these protocols.
+    pub(crate) fn naming_resets(mut self, lines: &str, ours: &ProtocolConfig) -> Self {
+        let variant = &mut self.variants[self.first];
+        let Change::Add(added) = &variant.change else {
+            return self;
+        };
+        let configs = added.iter().filter_map(|(_, command)| match command {
+            Command::Protocol(config) => Some(config.after(ours)),
+            _ => None,
+        });
+        let options = configs.flat_map(|config| {
+            let names =
+                [config.about(), config.about_membership()].map(|about| about.display_name());
+            config
+                .difference(ours)
+                .into_iter()
+                .filter(move |words| !names.contains(&&**words))
+        });
+        let resets = Vec::from_iter(options.filter(|words| !lines.contains(words)));
+        if !resets.is_empty() {
+            variant.name += &format!(", and so with {}", listed(&resets));
+        }
+        self
     }
 
     /// Returns the question about another run, which has a name like "run B"; `None` if the two have nothing in common to measure.

@@ -141,7 +141,13 @@ impl Side {
                 String::new(),
             ),
             Some(harm) => {
-                let (result, reason) = at_harm(run, plan.focus, harm, since);
+                let (result, reason) = at_harm(
+                    run,
+                    plan.focus,
+                    harm,
+                    since,
+                    time_to(harm, reading).is_some(),
+                );
                 (result, reason, String::new())
             }
             None => {
@@ -168,6 +174,15 @@ impl Side {
     }
 }
 
+/// Returns the time from the event to a harm, if the run has it, and if it is one of a moment.
+fn time_to(harm: Quantity, reading: Reading) -> Option<Span> {
+    match (reading, harm) {
+        (Reading::Measured(finding, _), Quantity::FalseVerdict) => finding.first_false_verdict,
+        (Reading::Measured(finding, _), Quantity::Comeback) => finding.comeback,
+        _ => None,
+    }
+}
+
 fn phrase(strong: &str, rest: &str) -> Phrase {
     Phrase {
         strong: strong.to_owned(),
@@ -175,8 +190,16 @@ fn phrase(strong: &str, rest: &str) -> Phrase {
     }
 }
 
-/// Returns whether a room has a false verdict or a comeback now, and the reason that its caption would give.
-fn at_harm(run: &Simulation, focus: Focus, harm: Quantity, since: SimTime) -> (Phrase, String) {
+/// Returns whether a room has a false verdict or a comeback now, and the reason that its caption would give. `comes` is whether
+/// its run has that harm at any time.
+fn at_harm(
+    run: &Simulation,
+    focus: Focus,
+    harm: Quantity,
+    since: SimTime,
+    comes: bool,
+) -> (Phrase, String) {
+    let yet = if comes { " yet" } else { "" };
     if let (Quantity::Comeback, Focus::Crash(dead)) = (harm, focus) {
         let name = name_of(run, dead);
         return match relisted_since(run, dead, since) {
@@ -184,7 +207,10 @@ fn at_harm(run: &Simulation, focus: Focus, harm: Quantity, since: SimTime) -> (P
                 phrase(&name, "is dead, and is listed as alive again"),
                 why_relisted(run, dead),
             ),
-            None => (phrase(&name, "has not come back"), String::new()),
+            None => (
+                phrase(&name, &format!("has not come back{yet}")),
+                String::new(),
+            ),
         };
     }
 
@@ -204,7 +230,7 @@ fn at_harm(run: &Simulation, focus: Focus, harm: Quantity, since: SimTime) -> (P
             first_opinion(&doubt),
         ),
         None => (
-            phrase("Nobody", "is wrongly declared dead"),
+            phrase("Nobody", &format!("is wrongly declared dead{yet}")),
             suspected.as_ref().map(first_opinion).unwrap_or_default(),
         ),
     }
@@ -276,16 +302,10 @@ impl Sides {
 
     /// Returns the time from the event to that harm.
     fn time_to_harm(&self) -> Option<Span> {
-        let times =
-            self.readings()?
-                .into_iter()
-                .filter_map(|reading| match (reading, self.harm?) {
-                    (Reading::Measured(finding, _), Quantity::FalseVerdict) => {
-                        finding.first_false_verdict
-                    }
-                    (Reading::Measured(finding, _), Quantity::Comeback) => finding.comeback,
-                    _ => None,
-                });
+        let times = self
+            .readings()?
+            .into_iter()
+            .filter_map(|reading| time_to(self.harm?, reading));
         times.min().filter(|_| self.can_replay())
     }
 

@@ -1,6 +1,6 @@
 //! Tests of the questions and their answers, in the rooms of all protocols and in generated ones.
 
-use super::inquiry::budget_remark;
+use super::inquiry::showing::budget_remark;
 use super::outcome::{figures, of_two_runs};
 use super::pair::Pair;
 use super::premise::Premise;

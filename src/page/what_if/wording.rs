@@ -120,7 +120,7 @@ impl Results {
             "until the room has settled"
         };
         match quantity {
-            Quantity::Time => format!("time until {}", self.goal()),
+            Quantity::Time => format!("median time until {}", self.goal()),
             Quantity::Messages => format!("messages{each} {period}"),
             Quantity::Bytes => format!("bytes{each} {period}"),
             Quantity::Copies => "copies of the book".to_owned(),

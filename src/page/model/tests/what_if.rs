@@ -120,8 +120,15 @@ fn a_number_is_asked_about_under_its_danger_and_the_pictures_stop_at_the_first_h
 #[test]
 #[cfg_attr(feature = "quick-tests", ignore)]
 fn a_fault_of_the_visitor_comes_first_and_one_that_tests_nothing_leads_to_the_danger() {
+    let mut calm = asked("swim", "run 5s", "the suspicion", "1");
+    act(&mut calm, WhatIfAction::Stage(false));
+    assert_says(&calm, "Nothing in your room tests this number.");
+
     let mut tab = asked("swim", "run 5s; kill grace", "the suspicion", "1");
-    assert_says(&tab, "Nothing in your room tests this number.");
+    assert_says(
+        &tab,
+        "Your room has the price of this number, but not its danger. With a suspicion of 1 round, all have noticed ",
+    );
     assert_eq!(
         (titles(&tab)[0], &*rooms(&tab)[0].subtitle),
         ("Your room: a suspicion of 4 rounds", "With your seed")
@@ -210,7 +217,7 @@ fn a_danger_that_needs_more_nodes_says_so_and_any_room_can_grow() {
 
 #[test]
 #[cfg_attr(feature = "quick-tests", ignore)]
-fn a_typed_change_is_timed_from_the_heal_and_a_burst_is_no_rate() {
+fn a_typed_change_is_timed_from_the_heal_names_what_it_resets_and_has_no_rate_for_a_burst() {
     let split = "partition ada,grace | edsger,barbara,leslie; book leslie Kim; run 10 rounds; heal; run 10 rounds";
     for (protocol, lines, change, words) in [
         (
@@ -218,6 +225,12 @@ fn a_typed_change_is_timed_from_the_heal_and_a_burst_is_no_rate() {
             split,
             "protocol anti-entropy push",
             "counted from the repair",
+        ),
+        (
+            "rumor",
+            "run 1s",
+            "protocol rumor pull",
+            "With “protocol rumor pull”, and so with counter 2, ",
         ),
         (
             "crdt",
@@ -232,6 +245,23 @@ fn a_typed_change_is_timed_from_the_heal_and_a_burst_is_no_rate() {
         act(&mut tab, WhatIfAction::Type(change.to_owned()));
         assert_says(&tab, words);
     }
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn a_tree_is_mended_before_it_races() {
+    let tab = asked("plumtree", "run 1s", "the protocol", "Flooding");
+    assert!(
+        view(&tab)
+            .remarks
+            .iter()
+            .any(|remark| remark.contains("mends its tree"))
+    );
+    let time = &view(&tab).charts.as_ref().unwrap()[0].columns[0].figure;
+    assert!(
+        time.trim_end_matches(" s").parse::<f64>().unwrap() < 3.0,
+        "it waits for no announcement: {time}"
+    );
 }
 
 #[test]
@@ -304,19 +334,17 @@ fn the_question_follows_the_room_but_not_its_clock() {
 }
 
 #[test]
-fn it_is_answered_while_the_room_plays() {
+fn its_runs_go_on_while_the_room_plays() {
     let mut tab = open(TELL_A_FEW);
     tab.act(Action::Time(TimeAction::Play));
     // Without a clock, a frame does a single slice of the work.
-    for _ in 0..600 {
-        if view(&tab).progress.is_some() {
-            tab.wait(1_000);
-        }
-    }
+    tab.wait(90_000);
+    let (progress, _) = view(&tab).progress.clone().expect("runs are left");
     assert!(
-        tab.model.session.playback.is_playing && caption(&tab).starts_with("With fanout 2"),
-        "{}",
-        caption(&tab)
+        tab.model.session.playback.is_playing
+            && progress.ends_with("of 120 runs")
+            && !progress.starts_with('0'),
+        "{progress}"
     );
 }
 

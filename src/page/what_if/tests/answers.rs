@@ -72,6 +72,7 @@ fn evidence(columns: &[Runs], is_staged: Option<bool>) -> Evidence {
     Evidence {
         safeguard: is_staged.map(|_| &Entry::named("infect-and-die").guide.safeguards[0]),
         is_staged: is_staged == Some(true),
+        has_visitors_event: false,
         results: results(columns),
         of_price: None,
         beginnings: ["With A", "With B"].map(str::to_owned),
@@ -288,13 +289,13 @@ fn bytes_are_the_price_unless_they_follow_the_messages() {
             .charts
             .map(|chart| chart.title.split(' ').next().unwrap().to_owned())
     };
-    assert_eq!(charted(heavy), ["time", "bytes"]);
+    assert_eq!(charted(heavy), ["median", "bytes"]);
     assert_eq!(
         charted(Runs {
             messages: 200,
             ..heavy
         }),
-        ["time", "messages"]
+        ["median", "messages"]
     );
 
     let trade = Runs {
@@ -340,6 +341,25 @@ fn a_harm_that_both_values_usually_have_comes_first() {
     assert_eq!(
         strong(bad, Some(false)),
         format!("{harm} No value of this number helps in your room.")
+    );
+    let failing = Runs {
+        left_out: 20,
+        ..USUAL
+    };
+    let answer = evidence(
+        &[
+            failing,
+            Runs {
+                messages: 50,
+                ..failing
+            },
+        ],
+        Some(true),
+    )
+    .answer();
+    assert_eq!(
+        answer.headline.strong,
+        "Somebody is left out in 20 of 20 runs, either way. With B, little changes here."
     );
     assert!(strong(Runs { accused: 10, ..bad }, None).starts_with("With B"));
 }

@@ -14,7 +14,7 @@ use crate::runs::session::Session;
 use crate::simulation::Simulation;
 
 /// The dangers were chosen with other seeds.
-const SEED: u64 = 4_242;
+const SEED: u64 = 31_415;
 
 /// Returns the room that a visitor gets by choosing a protocol, after some more commands.
 pub(super) fn fitted_room(entry: Entry, count: usize, seed: u64, lines: &str) -> Premise {
