@@ -61,7 +61,7 @@ test("what if: a value of a chart opens one of its runs, by keyboard and on a ph
 
   await page
     .getByRole("region", { name: "The danger" })
-    .getByRole("button", { name: / with 1\. Open/ })
+    .getByRole("button", { name: / with 1$/ })
     .press("Enter");
   await page.locator(".what-if").waitFor({ state: "detached" });
   assert.match((await commands(page)).join("\n"), /fanout 1\b/);

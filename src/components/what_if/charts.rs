@@ -64,7 +64,6 @@ fn column(act: &Callback<WhatIfAction>, column: &Column) -> Html {
         <button
             type="button"
             class={classes!("value", is_compared.then_some("compared"), (!dots.is_empty()).then_some("dotted"))}
-            aria-label={format!("{figure} with {label}. Open one of these runs")}
             title="Open one of these runs"
             onclick={move |event| { onclick.emit(event); }}
         >
@@ -73,7 +72,7 @@ fn column(act: &Callback<WhatIfAction>, column: &Column) -> Html {
                 { for dots.iter().enumerate().map(dot) }
                 <span class="value-figure" style={format!("--height:{top:.3}")}>{ bind_units_to_numbers(figure) }</span>
             </span>
-            <span class="value-label">{ bind_units_to_numbers(label) }</span>
+            <span class="value-label"><span class="unseen">{ "with " }</span>{ bind_units_to_numbers(label) }</span>
         </button>
     }
 }

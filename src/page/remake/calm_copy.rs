@@ -122,3 +122,20 @@ fn first_links(old: &Timetable, room: &Simulation) -> Option<Vec<(u16, u16)>> {
             .collect()
     })
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::test_support::played;
+
+    #[test]
+    fn a_copy_picks_no_books_by_itself_and_has_the_loss_only_if_asked() {
+        let room = played("set repick 5s\nloss 10%\nnew 4\nkill 8002");
+        let old = Timetable::of(room.recording(), &room);
+        for (kept, loss) in [(Kept::FirstLinks, "0%"), (Kept::Network, "10%")] {
+            let (copy, _) = calm_copy(&old, &room, 6, kept);
+            assert_eq!((copy.greatest_part(), copy.settings()[REPICK]), (6, 0));
+            assert_eq!(copy.links_by_hand().loss.to_string(), loss);
+        }
+    }
+}

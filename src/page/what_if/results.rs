@@ -173,20 +173,13 @@ impl Results {
             figures => figures.unwrap_or_default(),
         };
         let distance = |seed: &usize| {
-            let mut distances = [0, 1].map(|side| {
-                self.distance(
-                    quantity,
-                    &self.columns[self.compared[side]][*seed],
-                    wanted[side],
-                )
-            });
-            // If no seed has both, the harm matters more than its absence.
-            if quantity.is_harm() && wanted[1] > wanted[0] {
-                distances[1] *= 2.0;
-            } else if quantity.is_harm() {
-                distances[0] *= 2.0;
-            }
-            distances[0] + distances[1]
+            let runs = self
+                .compared
+                .iter()
+                .map(|column| &self.columns[*column][*seed]);
+            runs.zip(wanted)
+                .map(|(run, wanted)| self.distance(quantity, run, wanted))
+                .sum::<f64>()
         };
         (0..self.seeds())
             .min_by(|a, b| distance(a).total_cmp(&distance(b)))

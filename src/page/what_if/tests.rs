@@ -572,3 +572,21 @@ fn generated_rooms_answer_all_their_questions_and_stay_the_visitors_own() {
     }
     assert!(answered >= 20, "{answered}");
 }
+
+#[test]
+fn trust_is_measured_once_all_faults_have_ended_and_a_verdict_on_the_dead_is_right() {
+    let swim = of_showcase("swim").entry;
+    let room = |earlier: &str| {
+        let start = "set gossip 1s\nset topology complete\nprotocol mail over swim\nnew 5";
+        premise(
+            &format!("{start}\nat 3s {earlier}\nat 5s freeze 8002\nat 5100ms thaw 8002"),
+            swim,
+        )
+        .plan
+    };
+    assert!(matches!(room("cut 8001 <-> 8003").focus, Focus::Crash(_)));
+
+    let plan = room("kill 8005");
+    assert_eq!(plan.focus, Focus::Trust);
+    assert!(matches!(reading(&plan), Reading::Measured(finding, _) if finding.false_verdicts == 0));
+}

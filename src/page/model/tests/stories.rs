@@ -254,6 +254,44 @@ fn a_reunion_has_a_link_for_every_verdict_whenever_it_is_pressed() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn a_cure_that_is_kept_has_as_many_links_as_a_new_one() {
+    let mut tab = room("swim", 12, 0);
+    split(&mut tab);
+    tab.give("book leslie Kim");
+    let (mut run, leslie) = (tab.model.session.run().clone(), NodeId(8005));
+    let kept = Prospects::default();
+    let mut counts = Vec::new();
+    for _ in 0..20 {
+        run.run_until(run.now() + run.round(), u64::MAX);
+        let Some(finding) = diagnose(&run, Lack::Rumor(leslie))
+            .findings
+            .into_iter()
+            .next()
+        else {
+            continue;
+        };
+        let [old, new] = [&kept, &Prospects::default()].map(|prospects| {
+            let steps = prospects
+                .cure(&run, &finding, &Awaited::BookOf(leslie))?
+                .steps;
+            Some(
+                steps
+                    .iter()
+                    .filter(|step| matches!(step, Remedy::Link(..)))
+                    .count(),
+            )
+            .filter(|count| *count > 0)
+        });
+        counts.extend(old.zip(new));
+    }
+    assert!(
+        counts.len() > 3 && counts.iter().all(|(old, new)| old == new),
+        "{counts:?}"
+    );
+}
+
+#[test]
 fn a_remedy_without_a_finding_is_tried_out_too() {
     let is_offered = |lines: &str, remedy, awaited| {
         let run = played(&lines.replace("; ", "\n"));

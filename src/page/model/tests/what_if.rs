@@ -144,9 +144,43 @@ fn a_fault_of_the_visitor_comes_first_and_one_that_tests_nothing_leads_to_the_da
 #[test]
 #[cfg_attr(feature = "quick-tests", ignore)]
 fn a_loss_has_the_harm_of_the_rooms_protocol() {
-    assert_says(
-        &asked("swim", "run 1s", "the loss", "30%"),
-        "With loss 30%, a living node is declared dead in ",
+    let tab = asked("swim", "run 1s", "the loss", "30%");
+    assert_says(&tab, "With loss 30%, a living node is declared dead in ");
+    assert!(
+        !tab.model.caption().second_line.contains("go on sending"),
+        "both do"
+    );
+}
+
+#[test]
+fn a_run_with_a_rare_harm_is_not_called_typical() {
+    let tab = asked("infect-and-die", "run 1s", "the fanout", "4");
+    let [ours, theirs] = rooms(&tab).each_ref().map(|room| &*room.subtitle);
+    assert!(
+        ours.contains("such run") && theirs == "A typical run",
+        "{ours}; {theirs}"
+    );
+}
+
+#[test]
+fn a_question_about_a_fault_counts_the_wait_for_its_repair() {
+    let mut tab = open("?explore");
+    tab.give(
+        "run 10s; book ada Kim; isolate leslie; run 1s; freeze grace; run 1s; thaw grace; run 30s",
+    );
+    act(&mut tab, WhatIfAction::Open);
+    tab.give("heal");
+    ask(&mut tab, "Grace had not frozen");
+    assert!(
+        !view(&tab).charts.as_ref().unwrap()[0]
+            .title
+            .contains("repair")
+    );
+    act(&mut tab, WhatIfAction::Type("latency 100ms".to_owned()));
+    assert!(
+        view(&tab).charts.as_ref().unwrap()[0]
+            .title
+            .contains("repair")
     );
 }
 
@@ -192,6 +226,8 @@ fn a_danger_that_needs_more_nodes_says_so_and_any_room_can_grow() {
         Some(("when half the nodes crash, among 12 nodes".to_owned(), true))
     );
     assert_eq!(rooms(&tab)[0].snapshot.nodes.len(), 12);
+    let choice = rooms(&tab)[1].snapshot.choice.to_string();
+    assert!(choice.ends_with("active 3 passive 1"), "{choice}");
 
     let mut tab = asked(
         "anti-entropy",

@@ -380,3 +380,12 @@ fn times_are_counted_from_a_repair_only_if_both_values_wait_for_it() {
     let tenths = |millis| times(millis).unwrap().map(|time| (time * 10.0).round());
     assert_eq!([tenths(4_000), tenths(4_500)], [[1.0, 11.0], [41.0, 51.0]]);
 }
+
+#[test]
+fn rooms_of_different_sizes_are_compared_by_the_traffic_of_one_node() {
+    let results = Results {
+        is_per_node: true,
+        ..results(&[USUAL; 2])
+    };
+    assert_eq!(results.figure(Quantity::Messages, 0), Some(12.5));
+}
