@@ -2,7 +2,7 @@
 
 use super::charts::Chart;
 use super::outcome::outcome;
-use super::results::Results;
+use super::results::{Results, has_total};
 use crate::analysis::question::Phrase;
 use crate::base::english::capital;
 use crate::experiments::what_if::Reading;
@@ -339,11 +339,9 @@ impl Evidence {
     /// Says which of the two never stops sending, if only one does. A total hides that.
     fn endless_talk(&self) -> Option<String> {
         let results = &self.results;
-        let goes_on = results.compared.map(|column| {
-            results.columns[column].iter().all(
-                |(_, reading)| matches!(reading, Reading::Measured(_, cost) if cost.over.is_some()),
-            )
-        });
+        let goes_on = results
+            .compared
+            .map(|column| !results.columns[column].iter().any(has_total));
         let side = goes_on
             .iter()
             .position(|it| *it)

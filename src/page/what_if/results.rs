@@ -37,10 +37,8 @@ impl Results {
         compared: [usize; 2],
         condition: String,
     ) -> Self {
-        let is_total =
-            |(_, reading): &Run| matches!(reading, Reading::Measured(_, Cost { over: None, .. }));
         Self {
-            is_rate: !columns.iter().flatten().any(is_total),
+            is_rate: !columns.iter().flatten().any(has_total),
             is_per_node: false,
             repair: None,
             focus,
@@ -212,6 +210,11 @@ impl Results {
     pub(crate) fn seeds(&self) -> usize {
         self.columns[0].len()
     }
+}
+
+/// Returns whether the nodes of a run have stopped telling, so that its cost is a total.
+pub(super) fn has_total((_, reading): &Run) -> bool {
+    matches!(reading, Reading::Measured(_, Cost { over: None, .. }))
 }
 
 /// The z-test for two proportions.
