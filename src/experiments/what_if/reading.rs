@@ -6,7 +6,7 @@ use crate::analysis::measures::own::Overlay;
 use crate::base::time::Span;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[expect(clippy::large_enum_variant, reason = "nearly every run is measured")]
+#[allow(clippy::large_enum_variant, reason = "nearly every run is measured")]
 pub(crate) enum Reading {
     Measured(Finding, Cost),
     /// Duplicates multiplied without end.

@@ -21,7 +21,7 @@ use crate::page::rules::rule_numbers::{
 use crate::page::rules::switches::Switches;
 use crate::protocol::guide::{Entry, Purpose, entries, running};
 use crate::protocol::safeguard::{Number, Safeguard};
-use crate::protocol::{Layer, ProtocolConfig};
+use crate::protocol::{Layer, ProtocolConfig, ProtocolInfo};
 use crate::runs::trial::Timetable;
 use crate::simulation::Simulation;
 
@@ -161,8 +161,7 @@ impl Question {
             _ => None,
         });
         let options = configs.flat_map(|config| {
-            let names =
-                [config.about(), config.about_membership()].map(|about| about.display_name());
+            let names = [config.about(), config.about_membership()].map(ProtocolInfo::display_name);
             config
                 .difference(ours)
                 .into_iter()
