@@ -168,14 +168,14 @@ impl Inquiry {
         self.series.is_running = !self.series.is_over();
         self.columns = columns;
         if seeds == 0 || self.shows_own_runs() {
-            self.seed = Some([(); 2].map(|()| {
-                if self.is_own_room() {
-                    "With your seed"
-                } else {
-                    "One run"
+            let words = match &self.variant().change {
+                Change::Run(other) if other.seed != self.premise.plan.room.seed => {
+                    "With its own seed"
                 }
-                .to_owned()
-            }));
+                _ if self.is_own_room() => "With your seed",
+                _ => "One run",
+            };
+            self.seed = Some([words; 2].map(str::to_owned));
         }
     }
 
