@@ -1,11 +1,11 @@
 //! What an answer says of made-up runs.
 
-use super::super::answer::{Answer, Evidence};
-use super::super::results::Results;
 use crate::analysis::measures::own::Focus;
 use crate::base::time::Span;
 use crate::experiments::what_if::{Cost, Finding, Reading};
 use crate::message::NodeId;
+use crate::page::what_if::answer::{Answer, Evidence};
+use crate::page::what_if::results::Results;
 use crate::protocol::guide::Entry;
 use crate::protocol::safeguard::Quantity;
 

@@ -1,12 +1,12 @@
 //! Every number of every protocol has the danger and the price that its file states.
 
-use super::super::inquiry::{Asked, Inquiry};
-use super::super::premise::Premise;
-use super::super::questions::questions;
 use crate::analysis::snapshot::Snapshotter;
 use crate::command::{Command, Setting};
 use crate::page::remake::begin_again::{fitted, fitted_config};
 use crate::page::remake::replay::Change;
+use crate::page::what_if::inquiry::{Asked, Inquiry};
+use crate::page::what_if::premise::Premise;
+use crate::page::what_if::questions::questions;
 use crate::protocol::guide::{Entry, entries};
 use crate::protocol::safeguard::{Number, Price, Safeguard};
 use crate::runs::job::AnyJob;
@@ -17,7 +17,7 @@ use crate::simulation::Simulation;
 const SEED: u64 = 31_415;
 
 /// Returns the room that a visitor gets by choosing a protocol, after some more commands.
-pub(super) fn fitted_room(entry: Entry, count: usize, seed: u64, lines: &str) -> Premise {
+fn fitted_room(entry: Entry, count: usize, seed: u64, lines: &str) -> Premise {
     let session = Session::of_text(&format!("seed {seed}\nnew {count}")).unwrap();
     let snapshot = Snapshotter::default().snapshot(session.run());
     let recording = fitted(
@@ -42,7 +42,7 @@ pub(super) fn fitted_room(entry: Entry, count: usize, seed: u64, lines: &str) ->
     Premise::of(run.recording(), &run, Some(entry), None).expect("two nodes")
 }
 
-pub(super) fn finished(mut inquiry: Inquiry) -> Inquiry {
+fn finished(mut inquiry: Inquiry) -> Inquiry {
     while inquiry.is_working() {
         inquiry.work(&|| false);
         if inquiry.has_series_left() {
