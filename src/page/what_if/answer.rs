@@ -184,11 +184,11 @@ impl Evidence {
             Lead::Untested
                 if self.has_visitors_event
                     && self.is_price_time()
-                    && results.differs(Quantity::Time) =>
+                    && results.varies(Quantity::Time)
+                    && results.figures(Quantity::Time).is_some() =>
             {
-                strong
-                    .push("Your room has the price of this number, but not its danger.".to_owned());
                 strong.push(self.comparison(results, Quantity::Time)[0].clone());
+                strong.push("But nothing there tests what this number guards against.".to_owned());
             }
             Lead::Untested => strong.push("Nothing in your room tests this number.".to_owned()),
             Lead::NoDifference => strong.push(format!(
@@ -388,7 +388,9 @@ fn beside(results: &Results, quantity: Quantity) -> Option<String> {
     let clause = capital(&results.clause(quantity, asked));
     Some(match results.write(quantity, own) {
         same if same == results.write(quantity, asked) => format!("{clause}, either way."),
-        _ if own == 0.0 && quantity.is_harm() => format!("{clause}, against none."),
-        own => format!("{clause}, against {own}."),
+        _ if own == 0.0 && quantity.is_harm() => {
+            format!("{clause}, against none without the change.")
+        }
+        own => format!("{clause}, against {own} without the change."),
     })
 }

@@ -169,7 +169,7 @@ impl Question {
         });
         let resets = Vec::from_iter(options.filter(|words| !lines.contains(words)));
         if !resets.is_empty() {
-            variant.name += &format!(", and so with {}", listed(&resets));
+            variant.name += &format!(", which also resets to {}", listed(&resets));
         }
         self
     }

@@ -120,6 +120,12 @@ fn a_number_is_asked_about_under_its_danger_and_the_pictures_stop_at_the_first_h
 #[test]
 #[cfg_attr(feature = "quick-tests", ignore)]
 fn a_fault_of_the_visitor_comes_first_and_one_that_tests_nothing_leads_to_the_danger() {
+    let barely_slower = asked("phi", "run 20s; kill grace", "the threshold", "12");
+    assert_says(
+        &barely_slower,
+        "With threshold 12, all have noticed the crash after ",
+    );
+
     let mut calm = asked("swim", "run 5s", "the suspicion", "1");
     act(&mut calm, WhatIfAction::Stage(false));
     assert_says(&calm, "Nothing in your room tests this number.");
@@ -127,7 +133,7 @@ fn a_fault_of_the_visitor_comes_first_and_one_that_tests_nothing_leads_to_the_da
     let mut tab = asked("swim", "run 5s; kill grace", "the suspicion", "1");
     assert_says(
         &tab,
-        "Your room has the price of this number, but not its danger. With a suspicion of 1 round, all have noticed ",
+        "in your room. But nothing there tests what this number guards against.",
     );
     assert_eq!(
         (titles(&tab)[0], &*rooms(&tab)[0].subtitle),
@@ -266,7 +272,7 @@ fn a_typed_change_is_timed_from_the_heal_names_what_it_resets_and_has_no_rate_fo
             "rumor",
             "run 1s",
             "protocol rumor pull",
-            "With “protocol rumor pull”, and so with counter 2, ",
+            "With “protocol rumor pull”, which also resets to counter 2, ",
         ),
         (
             "crdt",

@@ -115,7 +115,7 @@ fn harm_leads_and_then_time_and_then_cost() {
         [
             "With B, somebody is left out in 12 of 20 runs, here. With A, in none.",
             "With B, a living node is declared dead in 9 of 20 runs, here. With A, in none. Somebody is left out in 12 of 20 runs, \
-             against none.",
+             against none without the change.",
             "With B, all have heard after 2.1 s instead of 4.1 s, here.",
             "With B, it takes 50 messages instead of 100, here. All have heard after 4.1 s, either way.",
             "With B, little changes here. All have heard after 4.1 s, either way.",
