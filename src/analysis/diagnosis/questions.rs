@@ -49,21 +49,7 @@ pub(crate) fn blockage(run: &Simulation) -> Option<Blockage> {
         return None;
     }
 
-    // A right node has all there is of a set, a sum or a maximum, so any of them will do.
-    let [right, wrong] = [true, false].map(|is_right| {
-        let replies = poll.replies.iter().filter(|it| it.is_right == is_right);
-        Vec::from_iter(replies.map(|it| it.node))
-    });
-    let obstacles = if !right.is_empty()
-        && matches!(
-            question,
-            Question::Set | Question::Sum | Question::Max | Question::Value
-        ) {
-        between(run, &right, &wrong)
-    } else {
-        smallest_side(run, &poll)
-    };
-    let obstacles = obstacles.map(|blockage| match question {
+    let obstacles = obstacles(run, &poll).map(|blockage| match question {
         Question::Value => Blockage {
             source: unheard_origin(run, &blockage.diagnosis),
             ..blockage
@@ -75,7 +61,26 @@ pub(crate) fn blockage(run: &Simulation) -> Option<Blockage> {
         },
         _ => blockage,
     });
-    obstacles.or_else(|| silent_script(run, &poll, &wrong))
+    obstacles.or_else(|| silent_script(run, &poll))
+}
+
+/// Returns what stands between the running nodes whose answers are wrong and the news that they lack.
+pub(super) fn obstacles(run: &Simulation, poll: &Poll) -> Option<Blockage> {
+    let [right, wrong] = [true, false].map(|is_right| {
+        let replies = poll.replies.iter().filter(|it| it.is_right == is_right);
+        Vec::from_iter(replies.map(|it| it.node))
+    });
+    // A right node has all there is of a set, a sum or a maximum, so any of them will do.
+    if !right.is_empty()
+        && matches!(
+            poll.question,
+            Question::Set | Question::Sum | Question::Max | Question::Value
+        )
+    {
+        between(run, &right, &wrong)
+    } else {
+        smallest_side(run, poll)
+    }
 }
 
 /// Returns a node beyond the first obstacle whose own favourite has not passed it. Others there have that news too, but it is not theirs.
@@ -102,7 +107,7 @@ pub(crate) fn verified_blockage(run: &Simulation) -> Option<(Blockage, Awaited)>
 }
 
 /// Returns that the script has gone silent, if it has, and all nodes can answer.
-fn silent_script(run: &Simulation, poll: &Poll, wrong: &[NodeId]) -> Option<Blockage> {
+fn silent_script(run: &Simulation, poll: &Poll) -> Option<Blockage> {
     run.script_question()?;
     if run.protocol_status().is_stopped || poll.replies.iter().any(|it| it.answer.is_none()) {
         return None;
@@ -110,8 +115,8 @@ fn silent_script(run: &Simulation, poll: &Poll, wrong: &[NodeId]) -> Option<Bloc
 
     let cause = scripts::silence(run)?;
     let mut diagnosis = Diagnosis::default();
-    for node in wrong {
-        diagnosis.add(*node, cause.clone(), Outlook::Open);
+    for wrong in poll.replies.iter().filter(|it| !it.is_right) {
+        diagnosis.add(wrong.node, cause.clone(), Outlook::Open);
     }
     diagnosis.findings.first()?;
     Some(Blockage {

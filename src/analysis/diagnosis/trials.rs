@@ -1,6 +1,7 @@
 //! Trials on copies of a run: whether some commands bring nodes what they are waiting for.
 
 use super::joins::{known_others, running_others};
+use super::questions::obstacles;
 use super::{Diagnosis, Lack, Outlook, diagnose};
 use crate::command::{Command, NodeRef, Target};
 use crate::message::{Liveness, NodeId};
@@ -66,6 +67,30 @@ impl Awaited {
             Self::Welcome => {
                 nodes.retain(|node| run.pending_joins().any(|join| join.newcomer == *node));
             }
+        }
+        nodes
+    }
+
+    /// Returns those of some waiting nodes that more time may not help.
+    fn hindered(
+        &self,
+        run: &Simulation,
+        diagnosis: &Diagnosis,
+        mut nodes: Vec<NodeId>,
+    ) -> Vec<NodeId> {
+        match self {
+            Self::BookOf(_) | Self::NextBookOf(_) => {
+                nodes.retain(|node| is_hopeless(diagnosis, *node))
+            }
+            Self::RightAnswer(question) => {
+                let blocked = obstacles(run, &run.poll(*question))
+                    .map(|it| it.diagnosis)
+                    .unwrap_or_default();
+                nodes.retain(|node| blocked.of(*node).is_some());
+            }
+            // One complete list shows that all running nodes have joined.
+            Self::Members => nodes.clear(),
+            Self::Trust(_) | Self::Welcome => {}
         }
         nodes
     }
@@ -151,7 +176,7 @@ impl<'a> Trials<'a> {
                 }
                 // In a large room, the first nodes that they help stand for all others that have no obstacle left.
                 diagnosis = self.awaited.diagnosis(&copy);
-                left.retain(|node| is_hopeless(&diagnosis, *node));
+                left = self.awaited.hindered(&copy, &diagnosis, left);
                 break;
             }
             if left.is_empty() {
@@ -199,6 +224,26 @@ mod tests {
                 .helped
                 .iter()
                 .all(|node| outcome.copy.holds_newest(*node, NodeId(8001))),
+            "it has ended early"
+        );
+        assert_eq!(outcome.left, [NodeId(8040)]);
+    }
+
+    #[test]
+    fn a_trial_that_ends_early_does_not_count_a_blocked_node_as_having_the_right_answer() {
+        let run = played(
+            "set gossip 1s\nprotocol crdt over everyone\nnew 40\nrun 30s\nisolate 8040\nbook 8001 Rare\nfreeze 8001\nrun 5s",
+        );
+        let (awaited, all) = (
+            Awaited::RightAnswer(run.news_question()),
+            Vec::from_iter((8002..=8040).map(NodeId)),
+        );
+        let thaw = "thaw 8001".parse().unwrap();
+        let outcome = Trials::new(&run, &awaited, 400)
+            .try_out(&[thaw], &all)
+            .expect("it has helped some");
+        assert!(
+            awaited.lacking(&outcome.copy, all).len() > 1,
             "it has ended early"
         );
         assert_eq!(outcome.left, [NodeId(8040)]);
