@@ -309,6 +309,9 @@ fn sort(dues: &mut Vec<QueueEntry>, spare: &mut Vec<QueueEntry>) {
     if dues.is_sorted() {
         return;
     }
+    if dues.len() <= COMPARED_MAX {
+        return dues.sort_unstable();
+    }
     spare.resize(dues.len(), dues[0]);
     if dues.len() > 1 << RADIX_BITS {
         sort_by_digit(dues, spare, 0);
@@ -328,6 +331,8 @@ fn sort(dues: &mut Vec<QueueEntry>, spare: &mut Vec<QueueEntry>) {
     }
 }
 
+/// The most events that are quicker to compare than to count.
+const COMPARED_MAX: usize = 8;
 /// The number of bits of a digit; a window has two.
 const RADIX_BITS: u32 = WINDOW_BITS.div_ceil(2);
 
