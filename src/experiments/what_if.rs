@@ -126,7 +126,12 @@ impl JobSpec for SeedSeries {
     }
 
     fn begin(&self, number: u64) -> Measurement {
-        Measurement::of(self.plan(number))
+        let mut measurement = Measurement::of(self.plan(number));
+        // Only a full run counts the messages of each book.
+        if !matches!(measurement.plan.focus, Focus::Book(_)) {
+            measurement.trial.run.measure_only();
+        }
+        measurement
     }
 
     fn go_on(&self, measurement: &mut Measurement) -> Option<Reading> {

@@ -39,6 +39,7 @@ use crate::teaching::lesson::{Lesson, find_node};
 pub(crate) mod action;
 mod answer;
 pub(crate) mod charts;
+mod circumstance;
 mod inquiry;
 mod outcome;
 mod pair;

@@ -27,7 +27,7 @@
 use std::rc::Rc;
 
 use super::guide::{Fit, Guide, Options, Purpose, TeachingScript, Wiring};
-use super::safeguard::Safeguard;
+use super::safeguard::{BOOK, Number, Price, Quantity, Safeguard};
 use super::{
     Circumstances, Context, DrawKey, GossipDirection, KnownBook, Layer, NodeState, PacketKind,
     Protocol, ProtocolConfig, ProtocolInfo, ProtocolOption, Reach, Report, Retransmission, Routes,
@@ -62,6 +62,20 @@ pub(crate) struct State {
     /// The dormant death certificates, by origin and version.
     dormant: Vec<(NodeId, u64)>,
 }
+
+const SAFEGUARDS: &[Safeguard] = &[
+    Safeguard {
+        number: Number::Choice("push"),
+        subject: "the direction",
+        named: ["{}"; 3],
+        reason: "A push is quick while few know, and a pull when most do. Push-pull has both.",
+        compared: [1, 0],
+        danger: BOOK.among(12),
+        harm: Quantity::Time,
+        price: Price::Of(Quantity::Bytes),
+    },
+    Safeguard::ROUND,
+];
 
 impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
@@ -135,7 +149,7 @@ impl Protocol for State {
             "my checksum",
         ],
         compares: true,
-        safeguards: &[Safeguard::ROUND],
+        safeguards: SAFEGUARDS,
         labels: &[
             "Direction",
             "Compares",

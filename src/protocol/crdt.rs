@@ -36,7 +36,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use super::guide::{Effects, Fit, Guide, Options, Purpose, Wiring};
-use super::safeguard::Safeguard;
+use super::safeguard::{Condition, Number, Price, Quantity, Safeguard};
 use super::{
     Answer, Circumstances, Context, Layer, Mark, NodeState, PacketKind, Protocol, ProtocolConfig,
     ProtocolInfo, ProtocolOption, Question, Reach, Records, Retransmission, Routes, Verdict,
@@ -99,6 +99,23 @@ struct Replica {
     has_acked_restart: bool,
 }
 
+const SAFEGUARDS: &[Safeguard] = &[
+    Safeguard {
+        number: Number::Choice("op"),
+        subject: "the kind of message",
+        named: ["whole states", "deltas", "single operations"],
+        reason: "An operation is sent only once. A state or a delta is sent again, and makes up for a lost one.",
+        compared: [2, 0],
+        danger: Condition::new(
+            "when one message in five is lost",
+            "run 20 rounds; loss 20%; book 8001 Gossip",
+        ),
+        harm: Quantity::Shortfall,
+        price: Price::Of(Quantity::Bytes),
+    },
+    Safeguard::ROUND,
+];
+
 impl Protocol for State {
     const ABOUT: ProtocolInfo = ProtocolInfo {
         name: "crdt",
@@ -143,7 +160,7 @@ impl Protocol for State {
             "I have restarted",
             "welcome back",
         ],
-        safeguards: &[Safeguard::ROUND],
+        safeguards: SAFEGUARDS,
         labels: &["Data type", "Sends"],
         effects: Some(Effects {
             restart: None,

@@ -362,6 +362,18 @@ pub(crate) fn running(config: &ProtocolConfig, layer: Layer) -> Option<Entry> {
     entries().find(|entry| entry.layer == layer && entry.is_in(config))
 }
 
+/// Returns a protocol of a configuration whose answers may come too late at a latency, and the time for which it waits.
+pub(crate) fn impatient(
+    config: &ProtocolConfig,
+    round: Span,
+    latency: Span,
+) -> Option<(Entry, Span)> {
+    let mut patiences = entries()
+        .filter(|entry| entry.is_in(config))
+        .filter_map(|entry| Some((entry, entry.guide.patience?(config, round))));
+    patiences.find(|(_, patience)| *patience < latency + latency)
+}
+
 /// Returns all built-in protocols, by layer and number.
 pub(crate) fn entries() -> impl Iterator<Item = Entry> {
     let of = |layer, all: &'static [ProtocolInfo], guides: &'static [Guide]| {

@@ -34,7 +34,7 @@ use super::probing::{
     BroadcastQueue, FIRST_RELAY_SEQ_NO, Relays, Suspicions, Targets, alive, incarnation_of,
     local_health_fact, ping_target, scaled_by_log_n, scaled_rounds, suspicion_time,
 };
-use super::safeguard::{CRASH, Condition, Number, Price, Quantity, Safeguard};
+use super::safeguard::{Condition, Number, Price, Quantity, Safeguard};
 use super::{
     Circumstances, Context, DrawKey, Layer, Mark, MemberView, NodeState, PacketKind, Profile,
     Protocol, ProtocolInfo, ProtocolOption, Reach, Reason, Report,
@@ -126,21 +126,12 @@ struct DeadMember {
 
 const SAFEGUARDS: &[Safeguard] = &[
     Safeguard {
-        number: Number::InRules("suspicion"),
-        subject: "the suspicion",
-        named: [
-            "a suspicion of {} rounds",
-            "a suspicion of {} round",
-            "a suspicion of {} rounds",
-        ],
-        reason: "A node that has only paused needs time to object.",
         compared: [1, 10],
         danger: Condition::new(
             "when a node pauses for 5 rounds",
             "run 10 rounds; freeze 8002; run 5 rounds; thaw 8002",
         ),
-        harm: Quantity::FalseVerdict,
-        price: Price::Under(CRASH, Quantity::Time),
+        ..Safeguard::SUSPICION
     },
     Safeguard {
         number: Number::Other("exchange", &[0, 5_000, 10_000, 30_000]),

@@ -21,7 +21,7 @@
 //! - memberlist's messages have no TTL. Here a favourite whose TTL is spent is stored, but not sent, so the node's card does not count it.
 
 use super::guide::{Fit, Guide, NO_UNIT, Options, Piece, Purpose, Wiring, gossip_retransmit_mult};
-use super::safeguard::{ALL_BOOKS, CALM, Number, Price, Quantity, Safeguard};
+use super::safeguard::{CALM, Price, Quantity, Safeguard};
 use super::{
     Circumstances, Context, Mark, NodeState, Protocol, ProtocolConfig, ProtocolInfo,
     ProtocolOption, Reach, Report, Retransmission, Routes, Verdict,
@@ -52,18 +52,7 @@ pub(crate) struct State {
 }
 
 const SAFEGUARDS: &[Safeguard] = &[
-    Safeguard {
-        number: Number::InRules("budget"),
-        subject: "the size of a message",
-        named: ["{} bytes"; 3],
-        reason: "A larger message has room for more news at once.",
-        compared: [200, 1_400],
-        danger: ALL_BOOKS,
-        harm: Quantity::Time,
-        price: Price::Unseen(
-            "A real network splits a datagram of more than about 1,400 bytes, and loses it more often. This one does not.",
-        ),
-    },
+    Safeguard::BUDGET,
     Safeguard {
         price: Price::Under(CALM, Quantity::Messages),
         ..Safeguard::ROUND

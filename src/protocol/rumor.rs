@@ -102,6 +102,16 @@ const SAFEGUARDS: &[Safeguard] = &[
         harm: Quantity::Time,
         price: Price::Of(Quantity::Messages),
     },
+    Safeguard {
+        number: Number::Choice("push"),
+        subject: "the direction",
+        named: ["{}"; 3],
+        reason: "With push, the last nodes have to wait until somebody calls them. With pull they ask, also when there is no news.",
+        compared: [0, 2],
+        danger: BOOK.among(12),
+        harm: Quantity::Time,
+        price: Price::Of(Quantity::Messages),
+    },
     Safeguard::ROUND_OF_RUMORS,
 ];
 

@@ -28,6 +28,8 @@ pub(crate) enum Number {
     InRules(&'static str),
     /// Another option, and the values that are worth asking about.
     Other(&'static str, &'static [u32]),
+    /// The option that has this word among its choices. The value is the index of a choice.
+    Choice(&'static str),
     /// The switch of a rule: 0 is off, and 1 is on.
     Switch(SettingId),
 }
@@ -129,6 +131,39 @@ impl Safeguard {
         reason: "A silence is counted in rounds, so short rounds notice a crash sooner.",
         danger: CRASH,
         ..Self::ROUND
+    };
+
+    /// The time that a suspect has to object.
+    pub(super) const SUSPICION: Self = Self {
+        number: Number::InRules("suspicion"),
+        subject: "the suspicion",
+        named: [
+            "a suspicion of {} rounds",
+            "a suspicion of {} round",
+            "a suspicion of {} rounds",
+        ],
+        reason: "A node that has only paused needs time to object.",
+        compared: [1, 6],
+        danger: Condition::new(
+            "when a node pauses for 3 rounds",
+            "run 10 rounds; freeze 8002; run 3 rounds; thaw 8002",
+        ),
+        harm: Quantity::FalseVerdict,
+        price: Price::Under(CRASH, Quantity::Time),
+    };
+
+    /// The most bytes of a message.
+    pub(super) const BUDGET: Self = Self {
+        number: Number::InRules("budget"),
+        subject: "the size of a message",
+        named: ["{} bytes"; 3],
+        reason: "A larger message has room for more news at once.",
+        compared: [200, 1_400],
+        danger: ALL_BOOKS,
+        harm: Quantity::Time,
+        price: Price::Unseen(
+            "A real network splits a datagram of more than about 1,400 bytes, and loses it more often. This one does not.",
+        ),
     };
 
     pub(super) const ROUND_OF_OVERLAY: Self = Self {

@@ -22,7 +22,7 @@
 //! - The option `budget` limits only the bytes of the changes (deltas) in a message. Digests do not count towards it.
 
 use super::guide::{Fit, Guide, NO_UNIT, Options, Piece, Purpose, TeachingScript, Wiring};
-use super::safeguard::{ALL_BOOKS, Number, Price, Quantity, Safeguard};
+use super::safeguard::{ALL_BOOKS, Safeguard};
 use super::{
     Circumstances, Context, DrawKey, NodeState, PacketKind, Protocol, ProtocolConfig, ProtocolInfo,
     ProtocolOption, Reach, Records, Retransmission, Routes,
@@ -63,16 +63,8 @@ pub(crate) struct State {
 
 const SAFEGUARDS: &[Safeguard] = &[
     Safeguard {
-        number: Number::InRules("budget"),
-        subject: "the size of a message",
-        named: ["{} bytes"; 3],
-        reason: "A larger message has room for more news at once.",
-        compared: [200, 1_400],
         danger: ALL_BOOKS.among(12),
-        harm: Quantity::Time,
-        price: Price::Unseen(
-            "A real network splits a datagram of more than about 1,400 bytes, and loses it more often. This one does not.",
-        ),
+        ..Safeguard::BUDGET
     },
     Safeguard::ROUND,
 ];

@@ -48,7 +48,7 @@ use super::probing::{
     BroadcastQueue, FIRST_RELAY_SEQ_NO, Relays, Suspicions, Targets, alive, incarnation_of,
     local_health_fact, ping_target, scaled_by_log_n, scaled_rounds, suspicion_time,
 };
-use super::safeguard::{CRASH, Condition, Number, Price, Quantity, Safeguard};
+use super::safeguard::{Condition, Number, Price, Quantity, Safeguard};
 use super::{
     Circumstances, Context, Layer, Mark, MemberView, NodeState, PacketKind, Protocol, ProtocolInfo,
     ProtocolOption, Reach, Reason, Report,
@@ -124,23 +124,7 @@ const SAFEGUARDS: &[Safeguard] = &[
         harm: Quantity::FalseVerdict,
         price: Price::Of(Quantity::Messages),
     },
-    Safeguard {
-        number: Number::InRules("suspicion"),
-        subject: "the suspicion",
-        named: [
-            "a suspicion of {} rounds",
-            "a suspicion of {} round",
-            "a suspicion of {} rounds",
-        ],
-        reason: "A node that has only paused needs time to object.",
-        compared: [1, 6],
-        danger: Condition::new(
-            "when a node pauses for 3 rounds",
-            "run 10 rounds; freeze 8002; run 3 rounds; thaw 8002",
-        ),
-        harm: Quantity::FalseVerdict,
-        price: Price::Under(CRASH, Quantity::Time),
-    },
+    Safeguard::SUSPICION,
     Safeguard::ROUND_OF_DETECTOR,
 ];
 

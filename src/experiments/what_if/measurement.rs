@@ -328,6 +328,13 @@ impl Measurement {
         })
     }
 
+    /// Returns the time until the book left its owner. A longer time than a round has another cause.
+    fn wait_for_round(&self, watch: &Watch) -> Option<Span> {
+        let run = &self.trial.run;
+        let wait = self.notes.book?.first_sent_at(run)?.since(watch.since);
+        (wait <= run.settings().gossip()?).then_some(wait)
+    }
+
     fn finding(&self, watch: &Watch) -> Option<Finding> {
         let run = &self.trial.run;
         let overlay = Overlay::of(run).filter(|_| self.plan.focus == Focus::Peers);
@@ -402,6 +409,12 @@ impl Measurement {
             first_false_verdict: false_verdicts.min().map(|at| at.since(watch.since)),
             comeback: watch.back_at.map(|at| at.since(watch.since)),
             copies: self.notes.book.and_then(|book| book.messages(run)),
+            until_heard: self
+                .notes
+                .book
+                .and_then(|book| book.cost(run, true))
+                .map(|cost| (cost.messages(), cost.copies)),
+            wait: self.wait_for_round(watch).unwrap_or_default(),
             entries: entries(run),
             error_ppm: guess_error_ppm(run),
             overlay,

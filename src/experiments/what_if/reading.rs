@@ -38,6 +38,10 @@ pub(crate) struct Finding {
     pub comeback: Option<Span>,
     /// The messages that have carried the book, if they can be counted.
     pub copies: Option<u64>,
+    /// All messages for the book, and those that carried it, until the last node had heard it.
+    pub until_heard: Option<(u64, u64)>,
+    /// The time for which the book has waited at its owner for a round.
+    pub wait: Span,
     /// The entries in the lists of members, peers and spares of all running nodes, and the number of those nodes.
     pub entries: (usize, usize),
     /// The error of the worst guess, in millionths.

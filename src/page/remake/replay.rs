@@ -11,7 +11,7 @@ use crate::network::topology::Topology;
 use crate::network::{LinkSetting, Loss};
 use crate::page::room::rehearsal::Rehearsal;
 use crate::page::rules::rule_numbers::span_in_words;
-use crate::protocol::guide::{Entry, Wiring, running};
+use crate::protocol::guide::{Entry, Wiring, entries, impatient, running};
 use crate::protocol::settings::{GOSSIP, PEERS, TTL};
 use crate::protocol::{Layer, ProtocolConfig};
 use crate::runs::scenario::is_same_thing;
@@ -485,23 +485,11 @@ fn rival_config(ours: &ProtocolConfig, rival: Entry, node_count: usize) -> Proto
 
 /// Returns the room's round, or a longer one if either protocol needs that.
 fn common_round(room: &Simulation, rival: &ProtocolConfig, usual: Span) -> Option<Span> {
-    let guides = |config| {
-        [Layer::Dissemination, Layer::Membership]
-            .map(|layer| running(config, layer))
-            .into_iter()
-            .flatten()
-            .map(|entry| entry.guide)
-    };
-    let needs_rounds = guides(rival).any(|guide| guide.needs_rounds);
+    let needs_rounds = entries().any(|entry| entry.is_in(rival) && entry.guide.needs_rounds);
     let round = room.settings().gossip().or(needs_rounds.then_some(usual))?;
 
     let latency = room.links_by_hand().latency();
-    let is_hasty = |config| {
-        let mut patiences = guides(config).filter_map(|guide| guide.patience);
-        patiences.any(|patience| {
-            patience(config, round).as_micros() < 2 * latency.usual_most().as_micros()
-        })
-    };
+    let is_hasty = |config| impatient(config, round, latency.usual_most()).is_some();
     Some(if is_hasty(rival) || is_hasty(room.choice()) {
         round.max(round_for(latency))
     } else {

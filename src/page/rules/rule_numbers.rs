@@ -243,7 +243,8 @@ fn number_of(run: &Simulation, entry: Entry, index: usize, values: &[u32]) -> Ru
     )
 }
 
-fn word_of(run: &Simulation, entry: Entry, index: usize) -> RuleNumber {
+/// Returns the choice among the words of the option at an index.
+pub(crate) fn word_of(run: &Simulation, entry: Entry, index: usize) -> RuleNumber {
     let config = run.choice();
     let (current, _) = config.option(entry.layer, index);
     let words = entry.about.options[index].words;

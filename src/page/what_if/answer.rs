@@ -20,6 +20,8 @@ pub(crate) struct Evidence {
     pub of_price: Option<Results>,
     /// The beginnings of sentences about the room's own value and the other: "With 3 helpers".
     pub beginnings: [String; 2],
+    /// A fact about the rooms that bears on their harm, as a sentence.
+    pub circumstance: Option<String>,
     /// The label of each column.
     pub labels: Vec<String>,
 }
@@ -65,8 +67,13 @@ impl Evidence {
         Answer {
             is_untested: lead == Lead::Untested && failure.is_none(),
             headline: failure.unwrap_or_else(|| self.headline(lead, danger)),
-            second_line: Vec::from_iter(reason.into_iter().chain(costs.into_iter().flatten()))
-                .join(" "),
+            second_line: Vec::from_iter(
+                reason
+                    .into_iter()
+                    .chain(self.circumstance.clone())
+                    .chain(costs.into_iter().flatten()),
+            )
+            .join(" "),
             charts: self.charts(danger),
             danger,
         }
@@ -166,6 +173,7 @@ impl Evidence {
             Lead::Danger(quantity) | Lead::Hint(quantity) => {
                 let [of_asked, of_own] = self.comparison(results, quantity);
                 strong.push(of_asked);
+                strong.extend(self.wait().filter(|_| quantity == Quantity::Time));
                 rest.push(of_own);
                 rest.extend(
                     (lead == Lead::Hint(quantity)).then(|| "That is too close to tell.".to_owned()),
@@ -236,6 +244,24 @@ impl Evidence {
         }
     }
 
+    /// Names the book's wait for a round, if that makes up most of the difference in time.
+    fn wait(&self) -> Option<String> {
+        let results = &self.results;
+        let times = results
+            .figures(Quantity::Time)
+            .filter(|_| self.safeguard.is_none())?;
+        let waits = results.compared.map(|column| results.wait(column));
+        let slow = usize::from(times[1] > times[0]);
+        let quick = 1 - slow;
+        (2.0 * (waits[slow] - waits[quick]) > times[slow] - times[quick]).then(|| {
+            let [with, wait] = [
+                self.beginnings[slow].clone(),
+                results.write(Quantity::Time, waits[slow]),
+            ];
+            format!("{with}, the book first waits {wait} for a round.")
+        })
+    }
+
     /// Returns a harm besides the one that is `told`: one that differs too, or else one that occurs.
     fn other_harm(&self, told: Option<Quantity>) -> Option<Quantity> {
         let results = &self.results;
@@ -279,6 +305,13 @@ impl Evidence {
     fn price(&self) -> Option<(&Results, Quantity)> {
         let results = self.of_price.as_ref().unwrap_or(&self.results);
         let rises = |quantity| results.factor(quantity).map(|factor| factor > 1.0);
+        // The bytes of one book are unknown if its messages are mixed with other talk.
+        let has_bytes = results.is_rate || results.figures(Quantity::Bytes).is_some();
+        let volume = if has_bytes {
+            Quantity::Bytes
+        } else {
+            Quantity::Copies
+        };
         let quantity = match self.safeguard.map(|safeguard| safeguard.price) {
             Some(Price::Of(quantity) | Price::Under(_, quantity))
                 if results.figures(quantity).is_some() =>
@@ -286,12 +319,8 @@ impl Evidence {
                 quantity
             }
             Some(Price::Unseen(_)) => return None,
-            // Bytes are news only if they do not follow the messages.
-            _ if rises(Quantity::Bytes).is_some()
-                && rises(Quantity::Bytes) != rises(Quantity::Messages) =>
-            {
-                Quantity::Bytes
-            }
+            // The volume is news only if it does not follow the messages.
+            _ if rises(volume).is_some() && rises(volume) != rises(Quantity::Messages) => volume,
             _ => Quantity::Messages,
         };
         Some((results, quantity))
@@ -319,10 +348,10 @@ impl Evidence {
         ))
     }
 
-    /// Returns the messages, if the price is in bytes because those go the other way.
+    /// Returns the messages, if the price is in bytes or copies because those go the other way.
     fn opposite(&self) -> Option<Quantity> {
         let (results, price) = self.price().filter(|_| self.safeguard.is_none())?;
-        (price == Quantity::Bytes && results.differs(Quantity::Messages))
+        (price != Quantity::Messages && results.differs(Quantity::Messages))
             .then_some(Quantity::Messages)
     }
 

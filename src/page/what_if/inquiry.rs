@@ -1,6 +1,7 @@
 //! The work on one question: its two rooms, and the runs with other seeds.
 
 use super::answer::{Answer, Evidence};
+use super::circumstance::circumstance;
 use super::pair::Pair;
 use super::premise::Premise;
 use super::questions::{Question, Variant};
@@ -222,6 +223,12 @@ impl Inquiry {
             is_per_node: matches!(change, Change::Size { .. } | Change::Crowd(_)),
             ..Results::new(plan.focus, columns.collect(), compared, words)
         };
+        // The endless talk may be the very price of a number.
+        let results = if self.question().safeguard.is_none() {
+            results.for_the_book()
+        } else {
+            results
+        };
         // The wait is the very thing that a question about the fault asks for.
         results.waiting_for(
             plan.time_to_repair()
@@ -242,11 +249,13 @@ impl Inquiry {
         } else {
             "As it is".to_owned()
         };
+        let results = self.results(0, self.danger.as_ref().map(|stage| stage.condition));
         Evidence {
+            circumstance: circumstance(&self.series.work.plans, &results, &self.variant().change),
             safeguard: question.safeguard,
             is_staged: self.danger.is_some(),
             has_visitors_event: self.pair.plans[0].added.is_none(),
-            results: self.results(0, self.danger.as_ref().map(|stage| stage.condition)),
+            results,
             of_price: self
                 .price_condition()
                 .map(|(condition, _)| self.results(self.columns.len(), Some(condition))),
@@ -327,7 +336,17 @@ fn nearest_first(question: &Question, asked: usize) -> Vec<usize> {
             .variants
             .iter()
             .all(|variant| variant.short.chars().count() <= LABEL_CHARS_MAX);
-    let mut columns = Vec::from_iter(0..question.variants.len());
+    let is_size = matches!(
+        question.variants[asked].change,
+        Change::Size { .. } | Change::Crowd(_)
+    );
+    // The largest room takes most of the work, and the budget knows only the two of the question.
+    let end = if is_size {
+        question.own.max(asked) + 2
+    } else {
+        usize::MAX
+    };
+    let mut columns = Vec::from_iter(0..question.variants.len().min(end));
     sort::sort_by_key(&mut columns, |index| {
         let distance = index.abs_diff(question.own).min(index.abs_diff(asked));
         let is_between = (question.own.min(asked)..=question.own.max(asked)).contains(index);

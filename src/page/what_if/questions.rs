@@ -17,6 +17,7 @@ use crate::page::remake::begin_again::{FITTED_MAX, fitted_config};
 use crate::page::remake::replay::{Change, new_refusals};
 use crate::page::rules::rule_numbers::{
     ROUND_LABEL, RuleNumber, RuleNumbers, RulePiece, TTL_LABEL, option_number, span_in_words,
+    word_of,
 };
 use crate::page::rules::switches::Switches;
 use crate::protocol::guide::{Entry, Purpose, entries, running};
@@ -331,6 +332,9 @@ fn other_numbers(premise: &Premise) -> Vec<RuleNumber> {
             .iter()
             .filter_map(move |safeguard| match safeguard.number {
                 Number::Other(word, values) => option_number(&premise.room, entry, word, values),
+                Number::Choice(word) => {
+                    Some(word_of(&premise.room, entry, entry.option_index(word)?))
+                }
                 _ => None,
             })
     };
@@ -341,7 +345,7 @@ fn of_number(premise: &Premise, group: &'static str, number: &RuleNumber) -> Opt
     let safeguard = safeguard(premise, |entry, guarded| match guarded {
         Number::Round => number.label == ROUND_LABEL,
         Number::Ttl => number.label == TTL_LABEL,
-        Number::InRules(word) | Number::Other(word, _) => {
+        Number::InRules(word) | Number::Other(word, _) | Number::Choice(word) => {
             entry
                 .option_index(word)
                 .map(|index| entry.guide.labels[index])

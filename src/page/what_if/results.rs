@@ -26,6 +26,8 @@ pub(crate) struct Results {
     pub is_rate: bool,
     /// The rooms differ in size, so that traffic is that of one node.
     pub is_per_node: bool,
+    /// Only some rooms go on talking. Of those, only the messages for the book count, and only until all have heard it.
+    pub is_per_book: bool,
     /// The time from the event to a repair that both rooms have waited for. Times are counted from there.
     pub repair: Option<Span>,
 }
@@ -40,6 +42,7 @@ impl Results {
         Self {
             is_rate: !columns.iter().flatten().any(has_total),
             is_per_node: false,
+            is_per_book: false,
             repair: None,
             focus,
             columns,
@@ -55,6 +58,30 @@ impl Results {
             times.is_some_and(|times| times.iter().all(|time| *time > repair.as_secs_f64()))
         });
         self
+    }
+
+    /// Counts only the messages for the book, if that makes a room that goes on talking comparable with one that stops.
+    pub(crate) fn for_the_book(mut self) -> Self {
+        let mut endless = self
+            .columns
+            .iter()
+            .flatten()
+            .filter(|run| !has_total(run))
+            .filter_map(finding_of)
+            .peekable();
+        self.is_per_book =
+            !self.is_rate && endless.peek().is_some() && endless.all(|it| it.until_heard.is_some());
+        self
+    }
+
+    /// Returns the median time in seconds for which the book waits at its owner, in a column.
+    pub(crate) fn wait(&self, column: usize) -> f64 {
+        let findings = self.columns[column].iter().filter_map(finding_of);
+        let mut waits = Vec::from_iter(findings.map(|finding| finding.wait));
+        sort::sort(&mut waits);
+        waits
+            .get(waits.len() / 2)
+            .map_or(0.0, |wait| wait.as_secs_f64())
     }
 
     /// Returns what a run shows of a quantity. For a harm, that is 1 or 0.
@@ -82,6 +109,7 @@ impl Results {
             };
             Some(of_all / nodes as f64)
         };
+        let is_cut_short = self.is_per_book && cost.over.is_some();
         match quantity {
             Quantity::Storm => Some(0.0),
             Quantity::FalseVerdict => Some((finding.false_verdicts > 0).into()),
@@ -90,6 +118,9 @@ impl Results {
             Quantity::Time => Some(
                 (finding.time?.as_secs_f64() - self.repair.map_or(0.0, Span::as_secs_f64)).max(0.0),
             ),
+            Quantity::Messages if is_cut_short => traffic(finding.until_heard?.0),
+            Quantity::Copies if is_cut_short => Some(finding.until_heard?.1 as f64),
+            Quantity::Bytes if self.is_per_book => None,
             Quantity::Messages => traffic(cost.messages),
             Quantity::Bytes => traffic(cost.bytes?),
             Quantity::Copies => Some(finding.copies? as f64),
@@ -215,6 +246,13 @@ impl Results {
 /// Returns whether the nodes of a run have stopped telling, so that its cost is a total.
 pub(super) fn has_total((_, reading): &Run) -> bool {
     matches!(reading, Reading::Measured(_, Cost { over: None, .. }))
+}
+
+fn finding_of((_, reading): &Run) -> Option<&Finding> {
+    match reading {
+        Reading::Measured(finding, _) => Some(finding),
+        _ => None,
+    }
 }
 
 /// The z-test for two proportions.

@@ -44,7 +44,9 @@ fn refitted(premise: &Premise, number: Number, count: usize) -> Vec<(Layer, usiz
         return Vec::new();
     };
     let asked = match number {
-        Number::InRules(word) | Number::Other(word, _) => entry.option_index(word),
+        Number::InRules(word) | Number::Other(word, _) | Number::Choice(word) => {
+            entry.option_index(word)
+        }
         Number::Round | Number::Ttl | Number::Switch(_) => None,
     };
     let larger = fitted_config(entry, count);

@@ -499,7 +499,13 @@ fn assert_every_question_is_answered(premise: &Premise, room: &str) {
             }
         }
     }
-    let dot = finished(SeedSeries::of(vec![premise.plan.clone()], SEEDS).begin(3));
+    let series = SeedSeries::of(vec![premise.plan.clone()], SEEDS);
+    let dot = finished(Measurement::of(series.plan(3)));
+    assert_eq!(
+        finished(series.begin(3)).reading(),
+        dot.reading(),
+        "{room}, without its log"
+    );
     assert_true_of_its_run(&premise.plan, &dot, room);
 }
 

@@ -90,6 +90,7 @@ impl Results {
             Quantity::Messages | Quantity::Bytes if self.is_per_node => {
                 format!("a node sends {amount}")
             }
+            Quantity::Messages if self.is_per_book => format!("the book takes {amount}"),
             Quantity::Messages | Quantity::Bytes => format!("it takes {amount}"),
             Quantity::Copies => format!("the book is sent {written} times"),
             Quantity::Entries => format!("a node keeps {written} others in its lists"),
@@ -121,8 +122,14 @@ impl Results {
         };
         match quantity {
             Quantity::Time => format!("median time until {}", self.goal()),
+            Quantity::Messages if self.is_per_book => {
+                "messages for the book, without later repeats".to_owned()
+            }
             Quantity::Messages => format!("messages{each} {period}"),
             Quantity::Bytes => format!("bytes{each} {period}"),
+            Quantity::Copies if self.is_per_book => {
+                "copies of the book, without later repeats".to_owned()
+            }
             Quantity::Copies => "copies of the book".to_owned(),
             Quantity::Entries => "others in a node's lists".to_owned(),
             harm => format!("runs of {} in which {}", self.seeds(), self.harm(harm)),

@@ -39,6 +39,8 @@ fn results(columns: &[Runs]) -> Results {
             first_false_verdict: None,
             comeback: None,
             copies: None,
+            until_heard: None,
+            wait: Span::ZERO,
             entries: (0, 8),
             error_ppm: None,
             overlay: None,
@@ -75,6 +77,7 @@ fn evidence(columns: &[Runs], is_staged: Option<bool>) -> Evidence {
         has_visitors_event: false,
         results: results(columns),
         of_price: None,
+        circumstance: None,
         beginnings: ["With A", "With B"].map(str::to_owned),
         labels: columns.iter().map(|_| String::new()).collect(),
     }

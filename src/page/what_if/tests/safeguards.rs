@@ -4,6 +4,7 @@ use crate::analysis::snapshot::Snapshotter;
 use crate::command::{Command, Setting};
 use crate::page::remake::begin_again::{fitted, fitted_config};
 use crate::page::remake::replay::Change;
+use crate::page::what_if::answer::Answer;
 use crate::page::what_if::inquiry::{Asked, Inquiry};
 use crate::page::what_if::premise::Premise;
 use crate::page::what_if::questions::questions;
@@ -64,6 +65,9 @@ fn value_of(entry: Entry, number: Number, change: &Change) -> Option<u64> {
                 .1
                 .into(),
         ),
+        (Number::Choice(word), Change::Set(Command::Protocol(config))) => {
+            Some(config.option(entry.layer, entry.option_index(word)?).0 as u64)
+        }
         (Number::Round | Number::Ttl, Change::Set(Command::Set(Setting::Number(_, value)))) => {
             Some(*value)
         }
@@ -177,4 +181,100 @@ fn every_number_in_the_rules_has_a_danger() {
             entry.about.name
         );
     }
+}
+
+/// Returns the answer to a question in a fitted room of twelve, after some commands.
+fn answer_to(protocol: &str, lines: &str, subject: &str, value: &str) -> Answer {
+    let premise = fitted_room(Entry::named(protocol), 12, SEED, lines);
+    let (all, _) = questions(&premise);
+    let question = all
+        .iter()
+        .position(|it| it.subject == subject)
+        .expect(subject);
+    let variant = all[question]
+        .variants
+        .iter()
+        .position(|it| it.words == value)
+        .expect(value);
+    let asked = Asked {
+        question,
+        variant,
+        is_staged: None,
+    };
+    finished(Inquiry::new(premise, all, asked, None))
+        .evidence()
+        .answer()
+}
+
+#[test]
+fn a_race_with_endless_talk_counts_the_book_on_both_sides_and_names_its_wait() {
+    let answer = answer_to("plumtree", "", "the protocol", "Flooding");
+    assert!(
+        answer
+            .headline
+            .strong
+            .contains("With Flooding, the book first waits"),
+        "{}",
+        answer.headline
+    );
+    let [_, price] = answer.charts;
+    let copies = Vec::from_iter(
+        price
+            .columns
+            .iter()
+            .map(|it| it.figure.parse::<u64>().unwrap()),
+    );
+    // A tree of twelve has eleven links, and one flood crosses each of at most 24 links at most twice.
+    assert!(
+        copies[0] == 11 && (22..48).contains(&copies[1]),
+        "{price:?}"
+    );
+
+    let slow = answer_to("plumtree", "", "the protocol", "Rumor mongering").headline;
+    assert!(
+        slow.strong.contains("all have heard after") && !slow.strong.contains("waits"),
+        "{slow}"
+    );
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn a_harm_that_comes_from_another_rule_has_that_rule_beside_it() {
+    for (protocol, subject, value, sentence) in [
+        (
+            "swim",
+            "the latency",
+            "3 s",
+            "If SWIM waits 2 s for an answer, and a message takes up to 3 s each way, answers come too late.",
+        ),
+        (
+            "fixed",
+            "the number of nodes",
+            "32",
+            "In each room, the TTL stops a book after 3 hops.",
+        ),
+    ] {
+        let answer = answer_to(protocol, "set ttl 3", subject, value);
+        assert!(answer.second_line.starts_with(sentence), "{answer:?}");
+    }
+    for (protocol, subject, value) in [
+        ("swim", "the loss", "30%"),
+        ("fixed", "the loss", "70%"),
+        ("rumor", "the number of nodes", "32"),
+    ] {
+        let line = answer_to(protocol, "set ttl 3", subject, value).second_line;
+        assert!(
+            !line.contains("too late") && !line.contains("TTL"),
+            "{line}"
+        );
+    }
+}
+
+#[test]
+fn the_charts_of_sizes_go_one_beyond_the_question() {
+    let [danger, _] = answer_to("mail", "", "the number of nodes", "4").charts;
+    assert_eq!(
+        Vec::from_iter(danger.columns.iter().map(|it| &*it.label)),
+        ["4", "8", "12, yours", "16"]
+    );
 }
