@@ -103,6 +103,18 @@ async function tourViews(page, look) {
   }
 }
 
+/** Looks at the answer of What if, with its charts, by day and in the dark. */
+async function tourAnswer(page, look) {
+  await view(page, "What if");
+  await page.locator(".value-chart.price").waitFor();
+  await rest(page);
+  await page.evaluate(() => scrollTo(0, 0));
+  for (const colorScheme of ["light", "dark"]) {
+    await page.emulateMedia({ colorScheme });
+    await look(colorScheme);
+  }
+}
+
 /** Looks at the views beside the room, by day and in the dark, after a book has met a loss, a frozen node and a dead one. */
 async function tourSideViews(page, look, { task }) {
   await playAfter(
@@ -237,10 +249,21 @@ const SIDE_VIEWS = {
   ),
 };
 
+/**
+ * The first question of each protocol. Only `make screens` has them.
+ * @type {Kind}
+ */
+const ANSWERS = {
+  name: "answer",
+  open: openStill,
+  tour: tourAnswer,
+  subjects: filesOf("scenarios/protocols", "scenario"),
+};
+
 /** Each kind with the sizes in which it is checked. */
 export const SERIES = [
   ...WINDOWS.map((size) => ({ kind: GROWING, size })),
-  ...[...KINDS, SIDE_VIEWS].flatMap((kind) => SIZES.map((size) => ({ kind, size }))),
+  ...[...KINDS, SIDE_VIEWS, ANSWERS].flatMap((kind) => SIZES.map((size) => ({ kind, size }))),
 ];
 
 /** Only a user's own text may make the caption scroll. */
