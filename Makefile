@@ -12,7 +12,7 @@ SUITES_core := test test-slow test-native test-idioms test-comparisons check-for
 SUITES_page := test-wasm doc dist e2e e2e-dev screens e2e-firefox $(if $(filter Linux,$(shell uname)),e2e-webkit)
 SUITES_packages := deny lint-benches test-packages
 # CONTRIBUTING.md says when to run these.
-NOT_IN_CI := screens test-packages test-comparisons e2e-firefox e2e-webkit
+NOT_IN_CI := screens test-packages test-comparisons e2e-firefox
 # The lanes, which run side by side. Cargo locks a folder while it builds there, so the linters have one of their own.
 LANE_site := dist e2e e2e-dev screens test-packages e2e-firefox e2e-webkit
 LANE_tests := test test-slow test-native test-idioms test-wasm
@@ -57,7 +57,7 @@ test-ci: ## run make test and the other suites that CI runs, and install their t
 	@$(call run_suites,$(filter-out $(NOT_IN_CI),$(SUITES_core) $(SUITES_page) $(SUITES_packages)))
 
 test-all: export CASES := all
-test-all: ## run all of make test-ci, all property cases, all screens, the packages, the comparisons, Firefox and WebKit; PARTS picks some of core, page and packages
+test-all: ## run all of make test-ci, all property cases, all screens, the packages, the comparisons and Firefox; PARTS picks some of core, page and packages
 	@$(call run_suites,$(foreach part,$(PARTS),$(or $(SUITES_$(part)),$(error There is no part $(part); choose core, page or packages))))
 
 check: clippy test-core ## lint the core and the page, and run the native tests
