@@ -104,14 +104,17 @@ async function tourViews(page, look) {
 }
 
 /** Looks at the answer of What if, with its charts, by day and in the dark. */
-async function tourAnswer(page, look) {
+async function tourAnswer(page, look, _, { isPresented }) {
+  if (isPresented) await button(page, "Leave").click();
   await view(page, "What if");
+  if (isPresented) await button(page, "Present").click();
   await page.locator(".value-chart.price").waitFor();
   await rest(page);
   await page.evaluate(() => scrollTo(0, 0));
   for (const colorScheme of ["light", "dark"]) {
     await page.emulateMedia({ colorScheme });
-    await look(colorScheme);
+    const isCut = isPresented && (await page.locator(".what-if-stage").evaluateAll(isScrolling));
+    await look(colorScheme, isCut ? ["a class cannot see the whole answer"] : []);
   }
 }
 
@@ -266,8 +269,7 @@ export const SERIES = [
   ...[...KINDS, SIDE_VIEWS, ANSWERS].flatMap((kind) => SIZES.map((size) => ({ kind, size }))),
 ];
 
-/** Only a user's own text may make the caption scroll. */
-const isScrolling = (captions) => captions.some((caption) => caption.scrollHeight > caption.clientHeight + 2);
+const isScrolling = (parts) => parts.some((part) => part.scrollHeight > part.clientHeight + 2);
 
 /**
  * Adds the test that checks all screens of a subject in one size. A screen with a fault is saved.
@@ -288,6 +290,7 @@ export function testScreens(kind, subject, size, onScreen) {
       count += 1;
       const label = `${subject.name} ${count} ${moment}`.trim();
       const found = [...otherFaults, ...(await faultsOfSight(page))];
+      // Only a user's own text may make the caption scroll.
       if (await page.locator(".caption-text[tabindex]").evaluateAll(isScrolling)) found.push("the caption scrolls");
       faults.push(...found.map((fault) => `${label}: ${fault}`));
       if (found.length > 0) await saveScreenshot(page, `${size.name} ${kind.name} ${label}`);

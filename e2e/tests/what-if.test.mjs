@@ -59,10 +59,7 @@ test("what if: a value of a chart opens one of its runs, by keyboard and on a ph
   assert.ok((await page.locator("#typed-change").boundingBox()).width > 200, "what is typed can be read");
   await page.keyboard.press("Escape");
 
-  await page
-    .getByRole("region", { name: "The danger" })
-    .getByRole("button", { name: / with 1$/ })
-    .press("Enter");
+  await page.getByRole("region", { name: "The danger" }).getByRole("button", { name: /: 1$/ }).press("Enter");
   await page.locator(".what-if").waitFor({ state: "detached" });
   assert.match((await commands(page)).join("\n"), /fanout 1\b/);
 });

@@ -160,7 +160,7 @@ fn TypedChange(TypedChangeProps { act, typed }: &TypedChangeProps) -> Html {
             />
             <button type="submit">{ "Try" }</button>
             <p class="note">
-                { "Any settings or commands, such as latency 2s or at 5s kill ada. Separate several with ;" }
+                { "Any commands, such as latency 2s or at 5s kill ada, or options from More. Separate several with ;" }
             </p>
         </form>
     }

@@ -32,6 +32,8 @@ pub(crate) struct Plan {
     pub added: Option<Command>,
     /// No harm is counted, so a run among members may end as soon as all have got there.
     pub is_brief: bool,
+    /// The most rounds for which it is measured.
+    pub rounds_max: u64,
 }
 
 impl Plan {

@@ -327,7 +327,7 @@ impl WhatIf {
         let current = history.current();
         let (mut questions, mut first) = questions(&premise);
 
-        let typed = replay::Change::typed(&self.typed)
+        let typed = replay::Change::typed(&self.typed, premise.room.choice())
             .ok()
             .filter(|_| self.refusal.is_none());
         questions.extend(typed.map(|change| {
@@ -409,7 +409,7 @@ impl WhatIf {
     fn type_change(&mut self, lines: &str, cx: &mut Cx<'_>) {
         let run = cx.session.history.current();
         let lines = lines.trim();
-        let checked = replay::Change::typed(lines).and_then(|change| {
+        let checked = replay::Change::typed(lines, run.live().choice()).and_then(|change| {
             why_not_typed(&timetable_of(run), run.live(), &change).map_or(Ok(change), Err)
         });
 
@@ -469,7 +469,7 @@ impl WhatIf {
         let news = News::newest(run, find_node(run, lesson.about.as_deref())?)?;
 
         if self.has_new_source(None, cx) || self.race.as_ref().map(Race::news) != Some(news) {
-            let change = replay::Change::typed(&self.typed).ok()?;
+            let change = replay::Change::typed(&self.typed, run.choice()).ok()?;
             let original = Session::of_text(&self.lesson.as_ref()?.text).ok()?;
             let rival = Replay::of(
                 &timetable_of(original.history.current()),

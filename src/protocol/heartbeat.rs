@@ -59,7 +59,7 @@ pub(crate) struct State {
 const SAFEGUARDS: &[Safeguard] = &[
     Safeguard {
         number: Number::InRules("fail"),
-        subject: "the timeout",
+        subject: "the timeout in rounds",
         named: [
             "a timeout of {} rounds",
             "a timeout of {} round",
@@ -73,7 +73,7 @@ const SAFEGUARDS: &[Safeguard] = &[
     },
     Safeguard {
         number: Number::InRules("cleanup"),
-        subject: "the time until cleanup",
+        subject: "the rounds until cleanup",
         named: [
             "a cleanup after {} rounds",
             "a cleanup after {} round",

@@ -135,7 +135,7 @@ const SAFEGUARDS: &[Safeguard] = &[
     },
     Safeguard {
         number: Number::Other("exchange", &[0, 5_000, 10_000, 30_000]),
-        subject: "the time between push-pulls",
+        subject: "the time between push-pulls in ms",
         named: [
             "no push-pull",
             "a push-pull every {} ms",

@@ -93,6 +93,7 @@ struct ArrivalHistory {
 }
 
 const SAFEGUARDS: &[Safeguard] = &[
+    // Everybody talks to everybody in each round, so long runs would keep the visitor waiting.
     Safeguard {
         number: Number::InRules("threshold"),
         subject: "the threshold",
@@ -101,10 +102,17 @@ const SAFEGUARDS: &[Safeguard] = &[
         compared: [1, 16],
         danger: Condition::new(
             "when delays suddenly vary up to 2.6 s",
-            "run 10 rounds; latency uniform 100ms..2600ms",
-        ),
+            "run 5 rounds; latency uniform 100ms..2600ms",
+        )
+        .within(10),
         harm: Quantity::FalseVerdict,
-        price: Price::Under(CRASH, Quantity::Time),
+        price: Price::Under(
+            Condition {
+                commands: "run 5 rounds; kill 8002",
+                ..CRASH
+            },
+            Quantity::Time,
+        ),
     },
     Safeguard::ROUND_OF_DETECTOR,
 ];

@@ -90,7 +90,7 @@ const BROKEN_TREE: Condition = Condition::new(
 
 const SAFEGUARDS: &[Safeguard] = &[Safeguard {
     number: Number::InRules("wait"),
-    subject: "the wait",
+    subject: "the wait in ms",
     named: ["a wait of {} ms"; 3],
     reason: "The book may still be on its way along the tree. Asking too early brings it twice.",
     compared: [200, 3_000],

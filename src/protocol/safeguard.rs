@@ -43,6 +43,8 @@ pub(crate) struct Condition {
     pub commands: &'static str,
     /// The fewest nodes among which it shows anything.
     pub nodes_min: usize,
+    /// The rounds within which its harm shows, if that takes less than a usual measurement.
+    pub rounds_max: Option<u64>,
 }
 
 /// What is counted in the runs.
@@ -81,11 +83,19 @@ impl Condition {
             words,
             commands,
             nodes_min: 4,
+            rounds_max: None,
         }
     }
 
     pub(super) const fn among(self, nodes_min: usize) -> Self {
         Self { nodes_min, ..self }
+    }
+
+    pub(super) const fn within(self, rounds: u64) -> Self {
+        Self {
+            rounds_max: Some(rounds),
+            ..self
+        }
     }
 }
 
@@ -136,7 +146,7 @@ impl Safeguard {
     /// The time that a suspect has to object.
     pub(super) const SUSPICION: Self = Self {
         number: Number::InRules("suspicion"),
-        subject: "the suspicion",
+        subject: "the suspicion in rounds",
         named: [
             "a suspicion of {} rounds",
             "a suspicion of {} round",
@@ -155,7 +165,7 @@ impl Safeguard {
     /// The most bytes of a message.
     pub(super) const BUDGET: Self = Self {
         number: Number::InRules("budget"),
-        subject: "the size of a message",
+        subject: "the size of a message in bytes",
         named: ["{} bytes"; 3],
         reason: "A larger message has room for more news at once.",
         compared: [200, 1_400],

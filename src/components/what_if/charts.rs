@@ -72,7 +72,7 @@ fn column(act: &Callback<WhatIfAction>, column: &Column) -> Html {
                 { for dots.iter().enumerate().map(dot) }
                 <span class="value-figure" style={format!("--height:{top:.3}")}>{ bind_units_to_numbers(figure) }</span>
             </span>
-            <span class="value-label"><span class="unseen">{ "with " }</span>{ bind_units_to_numbers(label) }</span>
+            <span class="value-label"><span class="unseen">{ ": " }</span>{ bind_units_to_numbers(label) }</span>
         </button>
     }
 }

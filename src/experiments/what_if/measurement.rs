@@ -11,9 +11,7 @@ use crate::command::Command;
 use crate::message::{Liveness, NodeId};
 use crate::protocol::guide::running;
 use crate::protocol::{Layer, Question};
-use crate::runs::trial::{
-    LOOKS, Observer, ROUNDS_MAX, Stop, Trial, is_all_right, is_telling, never_rests,
-};
+use crate::runs::trial::{LOOKS, Observer, Stop, Trial, is_all_right, is_telling, never_rests};
 use crate::simulation::{Simulation, Status};
 
 /// The fewest rounds over which steady traffic is counted.
@@ -186,7 +184,7 @@ impl Measurement {
         Watch {
             since,
             looked_at: since,
-            looks_max: ROUNDS_MAX * LOOKS,
+            looks_max: self.plan.rounds_max * LOOKS,
             right_since: (self.plan.focus == Focus::Trust).then_some(since),
             messages_before: run.network().tally().sent,
             bytes_before: run.network().tally_of_bytes().sent,
@@ -221,7 +219,7 @@ impl Measurement {
             Focus::Book(_) | Focus::Agreement | Focus::Trust
         ) && !self.trial.to_come().is_empty()
         {
-            watch.looks_max = watch.looks + ROUNDS_MAX * LOOKS;
+            watch.looks_max = watch.looks + self.plan.rounds_max * LOOKS;
         }
         true
     }

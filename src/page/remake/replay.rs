@@ -44,11 +44,17 @@ pub(crate) enum Change {
 }
 
 impl Change {
-    /// Reads typed commands, separated by `;`.
-    pub(crate) fn typed(lines: &str) -> Result<Self, String> {
+    /// Reads typed commands, separated by `;`. Options of the room's protocols may stand alone, and leave the others as they are.
+    pub(crate) fn typed(lines: &str, ours: &ProtocolConfig) -> Result<Self, String> {
         let mut added = Vec::new();
+        let mut config = *ours;
         for piece in statements(lines) {
-            let Some(parsed) = parse(piece.text).map_err(|error| error.to_string())? else {
+            let as_options =
+                |error| parse(&format!("protocol {config} {}", piece.text)).map_err(|_| error);
+            let Some(parsed) = parse(piece.text)
+                .or_else(as_options)
+                .map_err(|error| error.to_string())?
+            else {
                 continue;
             };
             let Statement::Do(command) = parsed.line.statement else {
@@ -57,6 +63,9 @@ impl Change {
                         .to_owned(),
                 );
             };
+            if let Command::Protocol(changed) = &command {
+                config = changed.after(&config);
+            }
             added.push((parsed.line.at.map(|moment| moment.at), command));
         }
         if added.is_empty() {

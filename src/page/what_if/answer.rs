@@ -62,6 +62,7 @@ impl Evidence {
         let costs = [
             self.cost().filter(|_| has_cost),
             self.opposite_cost().filter(|_| has_cost),
+            self.steady_load(),
             self.endless_talk(),
         ];
         Answer {
@@ -358,10 +359,29 @@ impl Evidence {
     fn opposite_cost(&self) -> Option<String> {
         let (results, quantity) = (&self.results, self.opposite()?);
         let [own, asked] = results.figures(quantity)?;
-        Some(format!(
-            "But {} instead of {}.",
+        let [own, clause] = [
+            results.write(quantity, own),
             results.clause(quantity, asked),
-            results.write(quantity, own)
+        ];
+        Some(match self.price()? {
+            (_, Quantity::Copies) => format!(
+                "But with announcements and requests, it takes {} messages instead of {own}.",
+                results.write(quantity, asked)
+            ),
+            _ => format!("But {clause} instead of {own}."),
+        })
+    }
+
+    /// Says that a node sends about as many messages in both rooms, which is what a question of size is often about.
+    fn steady_load(&self) -> Option<String> {
+        let results = &self.results;
+        let [own, asked] = results
+            .figures(Quantity::Messages)
+            .filter(|_| results.is_per_node && !results.differs(Quantity::Messages))?;
+        Some(format!(
+            "Messages change little: {}, against {}.",
+            results.clause(Quantity::Messages, asked),
+            results.write(Quantity::Messages, own)
         ))
     }
 

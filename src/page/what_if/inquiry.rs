@@ -3,7 +3,7 @@
 use super::answer::{Answer, Evidence};
 use super::circumstance::circumstance;
 use super::pair::Pair;
-use super::premise::Premise;
+use super::premise::{Premise, is_fault};
 use super::questions::{Question, Variant};
 use super::results::Results;
 use super::shown::Sides;
@@ -11,6 +11,7 @@ use super::stage::{Stage, condition_in_words};
 use crate::base::sort;
 use crate::experiments::what_if::{SEEDS, SeedSeries};
 use crate::page::remake::replay::Change;
+use crate::page::rules::rule_numbers::ROUND_LABEL;
 use crate::protocol::safeguard::{Condition, Price, Quantity};
 use crate::runs::job::Job;
 
@@ -236,6 +237,16 @@ impl Inquiry {
         )
     }
 
+    /// Says that the measured book is not the first after a fault, if the question is about a fault that an earlier book mends.
+    fn mended_fault(&self) -> Option<String> {
+        let is_about_fault = match &self.variant().change {
+            Change::Add(added) => added.iter().any(|(_, command)| is_fault(command)),
+            change => matches!(change, Change::Without(_)),
+        };
+        self.pair.first_book.filter(|_| is_about_fault)?;
+        Some("This is the second book after the fault. The first, which mends the damage, may take longer.".to_owned())
+    }
+
     pub(super) fn evidence(&self) -> Evidence {
         let question = self.question();
         let label = |variant: &usize| match &question.variants[*variant].short {
@@ -250,8 +261,17 @@ impl Inquiry {
             "As it is".to_owned()
         };
         let results = self.results(0, self.danger.as_ref().map(|stage| stage.condition));
+        let variants = Vec::from_iter(
+            self.columns
+                .iter()
+                .map(|variant| &question.variants[*variant]),
+        );
+        // Any other safeguard has its own reason.
+        let needs_reason = question.safeguard.is_none() || question.label == Some(ROUND_LABEL);
+        let circumstance =
+            circumstance(&variants, &self.series.work.plans, &results).filter(|_| needs_reason);
         Evidence {
-            circumstance: circumstance(&self.series.work.plans, &results, &self.variant().change),
+            circumstance: self.mended_fault().or(circumstance),
             safeguard: question.safeguard,
             is_staged: self.danger.is_some(),
             has_visitors_event: self.pair.plans[0].added.is_none(),

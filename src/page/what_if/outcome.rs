@@ -74,7 +74,7 @@ fn clause(focus: Focus, finding: &Finding) -> String {
         (Focus::Crash(_), false) => format!("{figure} {has} not noticed the failure {in_time}"),
         (Focus::Trust, true) => "no running node is thought dead in the end".to_owned(),
         (Focus::Trust, false) => format!(
-            "{figure} {} still thought dead {in_time}",
+            "{figure} {} still thought dead in the end",
             if finding.missing() == 1 { "is" } else { "are" }
         ),
         (Focus::Guesses, true) => format!("all guesses are within 1% after {figure}"),

@@ -1,6 +1,6 @@
 //! The two rooms of a question, and the event from which both are measured.
 
-use super::premise::{Premise, lasting_failure};
+use super::premise::{Premise, is_fault, lasting_failure};
 use super::stage::Stage;
 use crate::analysis::measures::own::Focus;
 use crate::base::time::{SimTime, seconds, tenths};
@@ -142,10 +142,28 @@ fn added_event(premise: &Premise, change: &Change, replay: &Replay) -> Option<(P
             if !premise.has_event_in(&replay.timetable)
                 || spoils_event(&premise.plan, &replay.timetable) =>
         {
-            premise.with_added_event(None, &[replay.timetable.without_time(SimTime::MAX)])
+            let other = replay.timetable.without_time(SimTime::MAX);
+            premise.with_added_event(typed_fault(premise, change), &[other])
         }
         _ => None,
     }
+}
+
+/// Returns the time of the first typed fault after the room's last command. A book that comes later may find the fault repaired.
+fn typed_fault(premise: &Premise, change: &Change) -> Option<SimTime> {
+    let (Change::Add(added), Focus::Book(_)) = (change, premise.plan.focus) else {
+        return None;
+    };
+    // The book that has to come before the measured one might not be over by then.
+    if first_book(&premise.plan).is_some() {
+        return None;
+    }
+    let last = premise.plan.room.commands.last()?.moment.at;
+    let times = added
+        .iter()
+        .filter(|(_, command)| is_fault(command))
+        .filter_map(|(at, _)| *at);
+    times.filter(|at| *at > last).min()
 }
 
 /// Returns whether the measured book could not be picked in another room, or the measured node fails at another time there, or comes back.

@@ -13,7 +13,7 @@ use crate::page::remake::replay::is_normal;
 use crate::page::room::favourite;
 use crate::protocol::guide::{Entry, Purpose, running};
 use crate::protocol::{Layer, Question};
-use crate::runs::trial::Timetable;
+use crate::runs::trial::{ROUNDS_MAX, Timetable};
 use crate::simulation::recording::{Recording, TimedCommand};
 use crate::simulation::{Simulation, Status};
 
@@ -50,6 +50,7 @@ impl Premise {
                 since,
                 added: None,
                 is_brief: false,
+                rounds_max: ROUNDS_MAX,
             },
             remark: since
                 .map(|at| counted_from(&room, focus, at))
@@ -149,6 +150,7 @@ impl Premise {
             since: at,
             added: Some(command),
             is_brief: false,
+            rounds_max: ROUNDS_MAX,
         };
         Some((
             plan,

@@ -43,7 +43,7 @@ const SHAPES: [Topology; 7] = [
 /// The most faults that are offered: the latest ones.
 const FAULTS_MAX: usize = 4;
 /// The most characters of typed commands that a question quotes.
-const TYPED_CHARS_MAX: usize = 60;
+const TYPED_CHARS_MAX: usize = 100;
 
 const RULES: &str = "The rules";
 const NETWORK: &str = "The network";
@@ -168,7 +168,9 @@ impl Question {
                 .into_iter()
                 .filter(move |words| !names.contains(&&**words))
         });
-        let resets = Vec::from_iter(options.filter(|words| !lines.contains(words)));
+        let resets = Vec::from_iter(
+            options.filter(|words| lines.contains("protocol") && !lines.contains(words)),
+        );
         if !resets.is_empty() {
             variant.name += &format!(", which also resets to {}", listed(&resets));
         }

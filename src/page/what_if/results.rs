@@ -10,6 +10,8 @@ use crate::protocol::safeguard::Quantity;
 const CLEAR_DEVIATIONS: f64 = 1.96;
 /// The ratio below which two medians count as the same.
 const ALIKE: f64 = 1.1;
+/// The same for the traffic of one node in rooms of two sizes, where the event itself is a larger share of the smaller room's.
+const ALIKE_PER_NODE: f64 = 1.3;
 
 /// A run, after its number in the series.
 pub(crate) type Run = (u64, Reading);
@@ -187,7 +189,9 @@ impl Results {
             return shares_differ(&own, &other);
         }
         let [ours, theirs] = [&own, &other].map(|values| values[values.len() / 2]);
-        ours.max(theirs) >= ALIKE * ours.min(theirs) && ranks_differ(&own, &other)
+        let is_load = self.is_per_node && matches!(quantity, Quantity::Messages | Quantity::Bytes);
+        let alike = if is_load { ALIKE_PER_NODE } else { ALIKE };
+        ours.max(theirs) >= alike * ours.min(theirs) && ranks_differ(&own, &other)
     }
 
     /// Returns the place of the seed that shows both values best: with a harm only where it is more common, and else nearest the medians.

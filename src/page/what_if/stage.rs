@@ -11,7 +11,7 @@ use crate::page::remake::replay::{Change, Replay};
 use crate::protocol::guide::Wiring;
 use crate::protocol::safeguard::{Condition, Number, Quantity};
 use crate::protocol::{Layer, ProtocolConfig, Question};
-use crate::runs::trial::Timetable;
+use crate::runs::trial::{ROUNDS_MAX, Timetable};
 use crate::simulation::Simulation;
 use crate::simulation::recording::TimedCommand;
 
@@ -126,6 +126,7 @@ impl Stage {
             since: Some(since),
             added: None,
             is_brief: !self.quantity.is_harm(),
+            rounds_max: self.condition.rounds_max.unwrap_or(ROUNDS_MAX),
         }
     }
 

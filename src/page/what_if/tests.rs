@@ -12,6 +12,7 @@ use crate::base::time::{Span, elapsed};
 use crate::command::Command;
 use crate::experiments::what_if::{Measurement, Plan, Reading, SEEDS, SeedSeries};
 use crate::message::NodeId;
+use crate::page::remake::replay::Change;
 use crate::protocol::guide::{Entry, entries};
 use crate::runs::job::JobSpec;
 use crate::runs::showcase::Showcase;
@@ -85,7 +86,7 @@ fn answer(premise: &Premise, subject: &str, value: &str) -> String {
 #[test]
 fn the_figures_of_a_crash_count_false_verdicts() {
     let premise = of_showcase("heartbeat");
-    let plans = pair(&premise, "the timeout", "2").1.plans;
+    let plans = pair(&premise, "the timeout in rounds", "2").1.plans;
     let [patient, hasty] = plans
         .each_ref()
         .map(|plan| figures(premise.plan.focus, &reading(plan)).1);
@@ -595,4 +596,23 @@ fn trust_is_measured_once_all_faults_have_ended_and_a_verdict_on_the_dead_is_rig
     let plan = room("kill 8005");
     assert_eq!(plan.focus, Focus::Trust);
     assert!(matches!(reading(&plan), Reading::Measured(finding, _) if finding.false_verdicts == 0));
+}
+
+#[test]
+fn an_option_that_is_typed_alone_keeps_all_others() {
+    let room = premise("protocol rumor counter 5 over swim helpers 1\nnew 3", None).room;
+    let line = |typed| Change::typed(typed, room.choice()).map(|change| change.line().unwrap());
+    let last = line("pull; suspicion 9")
+        .unwrap()
+        .rsplit("; ")
+        .next()
+        .unwrap()
+        .to_owned();
+    assert!(
+        ["pull", "counter 5", "helpers 1", "suspicion 9"]
+            .iter()
+            .all(|option| last.contains(option)),
+        "{last}"
+    );
+    assert!(line("pul").unwrap_err().contains("pul"));
 }

@@ -90,7 +90,9 @@ impl Results {
             Quantity::Messages | Quantity::Bytes if self.is_per_node => {
                 format!("a node sends {amount}")
             }
-            Quantity::Messages if self.is_per_book => format!("the book takes {amount}"),
+            Quantity::Messages if self.is_per_book => {
+                format!("the book, with announcements and requests, takes {amount}")
+            }
             Quantity::Messages | Quantity::Bytes => format!("it takes {amount}"),
             Quantity::Copies => format!("the book is sent {written} times"),
             Quantity::Entries => format!("a node keeps {written} others in its lists"),
@@ -123,7 +125,8 @@ impl Results {
         match quantity {
             Quantity::Time => format!("median time until {}", self.goal()),
             Quantity::Messages if self.is_per_book => {
-                "messages for the book, without later repeats".to_owned()
+                "messages that carry, announce or ask for the book, without later repeats"
+                    .to_owned()
             }
             Quantity::Messages => format!("messages{each} {period}"),
             Quantity::Bytes => format!("bytes{each} {period}"),

@@ -126,11 +126,11 @@ fn a_fault_of_the_visitor_comes_first_and_one_that_tests_nothing_leads_to_the_da
         "With threshold 12, all have noticed the crash after ",
     );
 
-    let mut calm = asked("swim", "run 5s", "the suspicion", "1");
+    let mut calm = asked("swim", "run 5s", "the suspicion in rounds", "1");
     act(&mut calm, WhatIfAction::Stage(false));
     assert_says(&calm, "Nothing in your room tests this number.");
 
-    let mut tab = asked("swim", "run 5s; kill grace", "the suspicion", "1");
+    let mut tab = asked("swim", "run 5s; kill grace", "the suspicion in rounds", "1");
     assert_says(
         &tab,
         "in your room. But nothing there tests what this number guards against.",
@@ -193,7 +193,7 @@ fn a_question_about_a_fault_counts_the_wait_for_its_repair() {
 #[test]
 #[cfg_attr(feature = "quick-tests", ignore)]
 fn a_node_that_is_forgotten_too_early_has_the_rooms_own_reason() {
-    let tab = asked("heartbeat", "run 1s", "the time until cleanup", "10");
+    let tab = asked("heartbeat", "run 1s", "the rounds until cleanup", "10");
     assert_eq!(
         rooms(&tab)[1].reason,
         "Grace is forgotten too early, and comes back from the others' lists."
@@ -211,7 +211,12 @@ fn a_node_that_is_forgotten_too_early_has_the_rooms_own_reason() {
 #[cfg_attr(feature = "quick-tests", ignore)]
 fn after_a_healed_split_the_healing_is_measured() {
     let lines = "run 5s; partition ada,grace | edsger,barbara,leslie; run 25s; heal";
-    let tab = asked("memberlist", lines, "the time between push-pulls", "0");
+    let tab = asked(
+        "memberlist",
+        lines,
+        "the time between push-pulls in ms",
+        "0",
+    );
     assert!(
         view(&tab).remarks[0].starts_with("False verdicts are counted from the fault at 5.0 s"),
         "{:?}",
@@ -273,6 +278,19 @@ fn a_typed_change_is_timed_from_the_heal_names_what_it_resets_and_has_no_rate_fo
             "run 1s",
             "protocol rumor pull",
             "With “protocol rumor pull”, which also resets to counter 2, ",
+        ),
+        ("rumor", "run 1s", "pull; blind", "With “pull; blind”, "),
+        (
+            "plumtree",
+            "run 1s",
+            "at 9s kill barbara",
+            "This is the second book after the fault.",
+        ),
+        (
+            "mail",
+            "run 1s",
+            "at 9s isolate barbara; at 20s heal",
+            "somebody is left out in 20 of 20 runs",
         ),
         (
             "crdt",

@@ -240,34 +240,75 @@ fn a_race_with_endless_talk_counts_the_book_on_both_sides_and_names_its_wait() {
 #[test]
 #[cfg_attr(feature = "quick-tests", ignore)]
 fn a_harm_that_comes_from_another_rule_has_that_rule_beside_it() {
-    for (protocol, subject, value, sentence) in [
+    for (protocol, lines, subject, value, sentence) in [
         (
             "swim",
+            "",
             "the latency",
             "3 s",
-            "If SWIM waits 2 s for an answer, and a message takes up to 3 s each way, answers come too late.",
+            "With latency 3 s, a node waits 2 s for an answer that takes up to 6 s.",
+        ),
+        (
+            "swim",
+            "",
+            "the latency",
+            "0.3 s",
+            "With latency 3 s, a node waits",
         ),
         (
             "fixed",
+            "set ttl 3",
             "the number of nodes",
             "32",
-            "In each room, the TTL stops a book after 3 hops.",
+            "With 32 nodes, the TTL stops a book after 3 hops.",
+        ),
+        (
+            "fixed",
+            "set ttl 3",
+            "the protocol",
+            "Plumtree",
+            "With Flooding, the TTL stops a book after 3 hops.",
+        ),
+        (
+            "rumor",
+            "protocol rumor counter 1",
+            "the protocol",
+            "Plumtree",
+            "With Rumor mongering, your room lacks “counter 3”, which 12 nodes usually get.",
         ),
     ] {
-        let answer = answer_to(protocol, "set ttl 3", subject, value);
-        assert!(answer.second_line.starts_with(sentence), "{answer:?}");
+        let line = answer_to(protocol, lines, subject, value).second_line;
+        assert!(line.starts_with(sentence), "{protocol}, {subject}: {line}");
     }
     for (protocol, subject, value) in [
         ("swim", "the loss", "30%"),
         ("fixed", "the loss", "70%"),
         ("rumor", "the number of nodes", "32"),
+        ("rumor", "the protocol", "Plumtree"),
     ] {
-        let line = answer_to(protocol, "set ttl 3", subject, value).second_line;
+        let line = answer_to(protocol, "", subject, value).second_line;
         assert!(
-            !line.contains("too late") && !line.contains("TTL"),
+            ["waits", "TTL", "lacks"]
+                .iter()
+                .all(|word| !line.contains(word)),
             "{line}"
         );
     }
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn a_load_that_does_not_grow_with_the_room_is_called_steady() {
+    let lines = ["swim", "phi"].map(|protocol| answer_to(protocol, "", "the number of nodes", "8"));
+    let is_steady = lines
+        .each_ref()
+        .map(|answer| answer.second_line.contains("Messages change little"));
+    assert_eq!(is_steady, [true, false]);
+    assert!(
+        !lines[0].headline.strong.contains("sends"),
+        "{}",
+        lines[0].headline
+    );
 }
 
 #[test]
