@@ -50,8 +50,8 @@ pub(crate) struct LoadedRun {
 /// The content of a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Content {
-    /// A recording in JSON.
-    Recording(Recording),
+    /// A recording in JSON, and a note if no migration can keep its run.
+    Recording(Recording, Option<String>),
     /// A file in the command language, not yet parsed, and its notes as in [`LoadedRun::notes`]. Graphs are converted to one.
     Script(ScenarioParser, Vec<String>),
 }
@@ -79,8 +79,8 @@ impl Content {
             return Self::of_graph(name, form, text);
         }
         if Recording::is_json(text) {
-            let recording = Recording::from_json(text).map_err(|e| in_file(e.0))?;
-            return Ok(Self::Recording(recording));
+            let (recording, note) = Recording::read_json(text).map_err(|e| in_file(e.0))?;
+            return Ok(Self::Recording(recording, note));
         }
         if is_unknown_text(text) {
             let why = "this is neither a scenario nor a graph in a known format; a list of links has two names per \
@@ -244,7 +244,7 @@ impl Loader {
 
     fn content(name: &str, content: Content) -> Result<Self, String> {
         let (reading, notes) = match content {
-            Content::Recording(recording) => return Self::recording(name, &recording),
+            Content::Recording(recording, note) => return Self::recording(name, &recording, note),
             Content::Script(reading, notes) => (reading, notes),
         };
         let nothing_yet = ScheduledRun::of(Simulation::new(SEED));
@@ -260,13 +260,14 @@ impl Loader {
         ))
     }
 
-    fn recording(title: &str, recording: &Recording) -> Result<Self, String> {
+    fn recording(title: &str, recording: &Recording, note: Option<String>) -> Result<Self, String> {
         let mut beginning = ScheduledRun::of(Simulation::new(recording.seed));
         let scheduled = beginning.schedule_all(&recording.commands);
         scheduled.map_err(|e| format!("{title}: {e}"))?;
         beginning.set_known_end(recording.end);
         let opened = LoadedRun {
             title: printable(title).into_owned(),
+            notes: Vec::from_iter(note),
             ..LoadedRun::new(beginning)
         };
         Ok(Self::new(title.to_owned(), LoadStage::Recorded, opened))
@@ -418,8 +419,11 @@ impl LoadedRun {
     /// Gives a run from a link the title and the story that it had. One that only begins like a built-in scenario is then no longer that.
     #[cfg(any(test, all(target_arch = "wasm32", feature = "ui")))]
     pub(crate) fn retitle(&mut self, title: &str, story: &[String]) {
-        let is_scenario = self.scenario.is_some() && (self.title == title || story.is_empty());
-        if !title.is_empty() && !is_scenario {
+        let is_scenario = self.scenario.is_some()
+            && (self.title == title && self.story == story || story.is_empty());
+        // The story of a scenario is not stored, also if that has had a new edition since.
+        let is_told = story.is_empty() && self.title == title;
+        if !title.is_empty() && !is_scenario && !is_told {
             self.scenario = None;
             title.clone_into(&mut self.title);
             story.clone_into(&mut self.story);
@@ -474,7 +478,7 @@ impl LoadedRun {
         recording: &Recording,
         set_up: usize,
     ) -> Result<Self, String> {
-        let mut loader = Loader::recording(title, recording)?;
+        let mut loader = Loader::recording(title, recording, None)?;
         loader.set_up_only(set_up);
         let is_at_start = recording.end == Moment::START
             && recording
@@ -492,7 +496,16 @@ impl LoadedRun {
     /// # Errors
     /// One sentence that begins with the title, if a command fails at the start, or if its time has passed when its turn comes.
     pub(crate) fn recording(title: &str, recording: &Recording) -> Result<Self, String> {
-        Loader::recording(title, recording)?.finish()
+        Self::noted_recording(title, recording, None)
+    }
+
+    /// Does the same for a recording that has a [note](Content::Recording).
+    pub(crate) fn noted_recording(
+        title: &str,
+        recording: &Recording,
+        note: Option<String>,
+    ) -> Result<Self, String> {
+        Loader::recording(title, recording, note)?.finish()
     }
 }
 

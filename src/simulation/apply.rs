@@ -189,7 +189,9 @@ impl Simulation {
             self.noted_objections.clear();
         }
         let has_new_code = choice.about().is_custom && std::mem::take(&mut self.is_custom_new);
-        let keeps_news = choice.has_news_protocol_of(&self.choice) && !has_new_code;
+        // Flooding has no state to lose, and the draws of stored runs depend on its new start.
+        let keeps_news =
+            choice.has_news_protocol_of(&self.choice) && !has_new_code && !choice.about().floods;
         self.choice = choice;
         self.everybody = if choice.knows_everybody() {
             Some(Rc::new(self.members.ids().to_vec()))

@@ -132,6 +132,11 @@ impl Recording {
     /// # Errors
     /// Returns one sentence if the text is too long, is not JSON, has another version, or contains an invalid line.
     pub fn from_json(text: &str) -> Result<Self, RecordingError> {
+        Ok(Self::read_json(text)?.0)
+    }
+
+    /// Reads a recording, and returns a note too if it has an earlier version, whose run no migration can keep.
+    pub(crate) fn read_json(text: &str) -> Result<(Self, Option<String>), RecordingError> {
         let wrong = |sentence: String| Err(RecordingError(sentence));
         if text.len() > BYTES_MAX {
             let limit = BYTES_MAX / 1_000_000;
@@ -172,10 +177,13 @@ impl Recording {
             }
             recording.commands.push(given);
         }
-        if json.watercooler == 1 {
-            migration::migrate(&[], &mut recording.commands);
+        if json.watercooler > 1 {
+            return Ok((recording, None));
         }
-        Ok(recording)
+        migration::migrate(&[], &mut recording.commands);
+        let note =
+            migration::note_on_kept_state(recording.commands.iter().map(|given| &given.command));
+        Ok((recording, note))
     }
 
     /// Returns the recording as a scenario: the same run in the command language.

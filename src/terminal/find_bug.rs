@@ -131,7 +131,7 @@ fn search_of(source: &Source, arguments: &FindBugArguments) -> Result<Search, St
                 return Search::of_script(&text, faults, runs, seed).map_err(of_source);
             }
             match file.content()? {
-                Content::Recording(recording) => recording.to_script(),
+                Content::Recording(recording, _) => recording.to_script(),
                 Content::Script(reading, _) => {
                     let scenario = reading.finish().map_err(|e| of_source(e.to_string()))?;
                     let search = Search::of_file(&scenario, faults, runs, seed);

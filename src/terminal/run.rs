@@ -420,13 +420,13 @@ struct Start {
 fn begin(request: &Request, file: &File) -> Result<Start, String> {
     let name = &file.name;
     let (script, notes) = match file.content()? {
-        Content::Recording(_) if request.seed.is_some() || !request.changes.is_empty() => {
+        Content::Recording(..) if request.seed.is_some() || !request.changes.is_empty() => {
             return Err(
                 "a recording contains its seed and settings; leave --seed and --set out".to_owned(),
             );
         }
-        Content::Recording(recording) => {
-            let opened = LoadedRun::recording(name, &recording)?;
+        Content::Recording(recording, note) => {
+            let opened = LoadedRun::noted_recording(name, &recording, note)?;
             print_notes(name, &opened.notes);
             let end = opened.beginning.goes_to();
             return Ok(Start {

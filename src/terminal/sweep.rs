@@ -149,7 +149,7 @@ fn grid(file: &File) -> Result<(Grid, Vec<String>), String> {
             notes.extend(late_topology_note(&grid.script(0)?));
             Ok((grid, notes))
         }
-        Content::Recording(_) => Err(format!(
+        Content::Recording(..) => Err(format!(
             "{name} is a recording; a sweep is a line of a scenario"
         )),
     }

@@ -85,6 +85,20 @@ fn a_released_link_that_lost_a_state_says_that_it_goes_differently() {
 }
 
 #[test]
+fn a_released_recording_that_lost_a_state_says_so_too() {
+    let has_note = |version| {
+        let commands =
+            r#"["at 0s protocol rumor@1", "at 0s new 6", "at 3s protocol rumor@1 over cyclon@2"]"#;
+        let text = format!(
+            r#"{{"watercooler": {version}, "seed": 1, "end": "9s", "commands": {commands}}}"#
+        );
+        let opened = LoadedRun::file("run.json", &text).expect("a run");
+        opened.notes.concat().contains("rumor lost its state")
+    };
+    assert_eq!([1, 2].map(has_note), [true, false]);
+}
+
+#[test]
 fn two_protocol_commands_at_the_start_become_the_chosen_protocol() {
     for (lines, chosen) in [
         (
