@@ -1,5 +1,9 @@
 //! Tells from the names that course sites give to files which of them one student has handed in.
 
+use std::collections::BTreeSet;
+
+use crate::base::sort;
+
 /// The file that Gradescope puts beside the folders of its submissions.
 pub(crate) const GRADESCOPE_METADATA: &str = "submission_metadata.yml";
 
@@ -36,10 +40,7 @@ pub(crate) fn canvas_student(name: &str) -> Option<String> {
 
 /// Returns whether files can be a class on Canvas: its students have several names, no id belongs to two of them, and none has handed
 /// in two files of one name. Scripts like `week_3_1042_flood.rhai` only look as if they came from there.
-#[cfg(not(target_arch = "wasm32"))]
 pub(crate) fn is_canvas_class(files: &[String]) -> bool {
-    use std::collections::BTreeSet;
-
     let students = BTreeSet::from_iter(files.iter().filter_map(|file| canvas_student(file)));
     let (names, ids): (BTreeSet<_>, BTreeSet<_>) =
         students.iter().filter_map(|it| it.split_once('_')).unzip();
@@ -71,6 +72,45 @@ pub(super) fn student_of_path(path: &str) -> Option<String> {
     student
         .map(str::to_owned)
         .or_else(|| names().find_map(canvas_student))
+}
+
+/// What the files of a whole class show about their site. One name alone may only look as if it came from there.
+pub(super) struct Sites<'a> {
+    is_canvas: bool,
+    /// The folders that have Gradescope's metadata.
+    exports: Vec<&'a str>,
+}
+
+impl<'a> Sites<'a> {
+    pub(super) fn of(paths: impl Iterator<Item = &'a str> + Clone) -> Self {
+        let uploads = paths
+            .clone()
+            .filter_map(|path| path.rsplit('/').find(|name| canvas_student(name).is_some()));
+        // An archive comes once for each of its files.
+        let uploads = Vec::from_iter(sort::set_of(uploads).into_iter().map(str::to_owned));
+        Self {
+            is_canvas: is_canvas_class(&uploads),
+            exports: paths
+                .filter_map(|path| path.strip_suffix(GRADESCOPE_METADATA))
+                .collect(),
+        }
+    }
+
+    /// Returns whether the [student of a path](student_of_path) is certain.
+    pub(super) fn know(&self, path: &str) -> bool {
+        let is_exported = |export: &&str| {
+            path.strip_prefix(*export)
+                .and_then(|rest| rest.split('/').next())
+                .is_some_and(is_gradescope_folder)
+        };
+        if path.split('/').any(|name| marked_student(name).is_some()) {
+            true
+        } else if path.rsplit('/').skip(1).any(is_gradescope_folder) {
+            self.exports.iter().any(is_exported)
+        } else {
+            self.is_canvas
+        }
+    }
 }
 
 fn is_id(text: &str) -> bool {

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::course_site::{is_index, student_of_path};
+use super::course_site::{Sites, is_index, student_of_path};
 use super::files::{GivenFile, is_archive, is_system_file, receipt_stem};
 use super::hand_in::{HandIn, has_heading};
 use super::{Homework, Student};
@@ -246,10 +246,14 @@ impl Marks {
     }
 
     /// Returns whether a file needs no look: it is no homework, and lies beside a student's. Alone, it may be all that a student gave.
-    fn is_left_out(&self, unmarked: &Unmarked) -> bool {
+    fn is_left_out(&self, unmarked: &Unmarked, sites: &Sites<'_>) -> bool {
         let beside = match (unmarked.kind, receipt_stem(&unmarked.file)) {
             (Kind::Homework, _) => return false,
-            _ if self.marked_on_site.contains(&unmarked.submission) => return true,
+            _ if self.marked_on_site.contains(&unmarked.submission)
+                && sites.know(&unmarked.file) =>
+            {
+                return true;
+            }
             (Kind::Wrong, _) => return false,
             (_, Some(stem)) => format!("{stem}_"),
             (_, None) => folder_of(&unmarked.file).to_owned(),
@@ -260,7 +264,15 @@ impl Marks {
 
     /// Returns the unmarked files that may be a student's.
     fn wrong_files(&self) -> impl Iterator<Item = &Unmarked> {
-        self.unmarked.iter().filter(|it| !self.is_left_out(it))
+        let sites = self.sites();
+        self.unmarked
+            .iter()
+            .filter(move |it| !self.is_left_out(it, &sites))
+    }
+
+    fn sites(&self) -> Sites<'_> {
+        let unmarked = self.unmarked.iter().map(|it| &it.file);
+        Sites::of(self.names.iter().chain(unmarked).map(String::as_str))
     }
 
     pub(crate) fn wrong_file_count(&self) -> usize {
@@ -269,10 +281,11 @@ impl Marks {
 
     /// Returns a sentence that counts the files from a course site that need no look, and their names; `None` if there are none.
     pub(crate) fn left_out(&self) -> Option<(String, Vec<&str>)> {
+        let sites = self.sites();
         let all = self
             .unmarked
             .iter()
-            .filter(|it| it.kind != Kind::Clutter && self.is_left_out(it));
+            .filter(|it| it.kind != Kind::Clutter && self.is_left_out(it, &sites));
         let names: Vec<&str> = all.map(|it| &*it.file).collect();
         let sentence = format!(
             "Left out {} from the course site: receipts, index pages and further files of marked students.",
@@ -320,12 +333,13 @@ impl Marks {
 
         let mut unmarked: Vec<Vec<&Unmarked>> = Vec::new();
         let mut index_of = BTreeMap::new();
+        let sites = self.sites();
         for wrong in self.wrong_files() {
             let index = match &wrong.submission {
-                Submission::OnSite(_) => {
+                Submission::OnSite(_) if sites.know(&wrong.file) => {
                     *index_of.entry(&wrong.submission).or_insert(unmarked.len())
                 }
-                Submission::Folder(_) => unmarked.len(),
+                Submission::OnSite(_) | Submission::Folder(_) => unmarked.len(),
             };
             unmarked.resize(unmarked.len().max(index + 1), Vec::new());
             unmarked[index].push(wrong);

@@ -561,10 +561,11 @@ fn a_student_on_a_course_site_has_one_row_whatever_else_came_with_the_file() {
             "assignment_7_export/submission_metadata.yml",
         ],
     ] {
-        let marks = marked(&[(other, "Hello"), (handed_in, &homework)]);
+        let classmate = ("roebob_102_9003_week-3.txt", &*file("s2000", 1));
+        let marks = marked(&[(other, "Hello"), (handed_in, &homework), classmate]);
         assert_eq!(
             (marks.csv().lines().count(), marks.notes()),
-            (2, vec![]),
+            (3, vec![]),
             "{other}"
         );
         assert_eq!(marks.left_out().unwrap().1, [other]);
@@ -609,4 +610,19 @@ fn moves_that_fail_under_a_guessed_name_get_no_mark() {
         marked("Anaïs", encoding_rs::WINDOWS_1252),
         (vec![3], String::new())
     );
+}
+
+#[test]
+fn a_class_whose_names_only_look_like_those_of_a_site_loses_no_student() {
+    for [ada, bob] in [
+        ["submission_1/ada.txt", "submission_1/bob.pdf"],
+        ["hw_3_1042_ada.txt", "hw_3_1043_bob.pdf"],
+    ] {
+        let marks = marked(&[(ada, &file("ada", 1)), (bob, "%PDF")]);
+        assert_eq!(
+            (marks.wrong_file_count(), marks.csv().lines().count()),
+            (1, 3),
+            "{bob}"
+        );
+    }
 }

@@ -261,13 +261,7 @@ fn one_row_each(rows: Vec<Submission>, prefix: &str, is_gradescope: bool) -> Vec
     };
 
     let items = Vec::from_iter(rows.iter().map(item_of));
-    let scripts = rows
-        .iter()
-        .filter(|row| row.has_file() && is_script_name(&row.name));
-    let script_count = scripts
-        .filter_map(|row| canvas_student(&item_of(row)))
-        .count();
-    let is_canvas = script_count <= 1 || is_canvas_class(&items);
+    let is_canvas = is_canvas_class(&items);
 
     let mut groups: Vec<(String, Vec<Submission>)> = Vec::new();
     let mut index_of = BTreeMap::new();
@@ -603,11 +597,11 @@ impl Submission {
         let highest = rows.iter().map(rank).max();
         let is_best = |row: &Self| Some(rank(row)) == highest;
         let first = rows.iter().position(is_best).unwrap_or_default();
-        let code = rows[first].code().ok();
+        let code = rows[first].source.text().ok();
 
         let mut joined = if rows
             .iter()
-            .any(|row| is_best(row) && row.code().ok() != code)
+            .any(|row| is_best(row) && row.source.text().ok() != code)
         {
             Self {
                 name: student,

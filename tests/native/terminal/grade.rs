@@ -837,6 +837,19 @@ fn different_scripts_of_one_student_get_no_grade_and_those_of_others_keep_theirs
         );
     }
 
+    folder(
+        "several",
+        &[
+            ("hw_1_1001_ada.rhai", right),
+            ("hw_1_1002_bob.pdf", b"%PDF"),
+        ],
+    );
+    assert_eq!(
+        points("several", "several").len(),
+        2,
+        "the second student has a row"
+    );
+
     for names in [
         [
             "cs_425_1042_flood.rhai",
