@@ -233,8 +233,11 @@ impl Document {
         }
         document.pair_variables();
         document.resolve_constants();
-        let mut paths = document.entries.iter().map(|it| &*it.path);
-        document.is_deployment = paths.any(|it| ["apiVersion", "kind", "services"].contains(&it));
+        // A system's own file may have sections of these names too, in another language.
+        document.is_deployment = document.entries.iter().any(|it| {
+            it.path == "apiVersion"
+                || it.form == Form::Yaml && ["kind", "services"].contains(&&*it.path)
+        });
         document.is_chart = document.has_values_of_chart();
         document.text = text;
         Some(document)

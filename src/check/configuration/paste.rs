@@ -67,7 +67,8 @@ impl Amendment {
     /// Returns it with a `stand_in` for a `part` of the configuration in all that an output has.
     fn hiding(mut self, part: &str, stand_in: &str) -> Self {
         if !part.is_empty() {
-            self.shown = self.shown.replace(part, stand_in);
+            // Without its quotes, a program does not compile until the string is filled in.
+            self.shown = self.shown.replace(part, &stand_in.replace("\"…\"", "…"));
             self.shown_old = self.shown_old.replace(part, stand_in);
         }
         self

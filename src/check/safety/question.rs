@@ -84,7 +84,7 @@ impl Shared {
 }
 
 impl Question {
-    /// Returns the [link](Self::link) to it, with the time within which a crash has to be noticed.
+    /// Returns the link to it, with the time within which a crash has to be noticed.
     pub(crate) fn link_within(&self, detect_within: Option<Span>) -> String {
         let config = self.read().ok();
         let given = config
@@ -101,7 +101,7 @@ impl Question {
         sealed(&json.expect("BUG: a question is numbers and texts"))
     }
 
-    /// Returns the [question in a link](Self::of_link), and the time within which a crash has to be noticed.
+    /// Returns the question in a link, and the time within which a crash has to be noticed.
     pub(crate) fn of_link_within(link: &str) -> Result<(Self, Option<Span>), String> {
         let Some((version, rest)) = link.split_once('.') else {
             let mut question: Self = decoded(link).ok_or(DAMAGED)?;

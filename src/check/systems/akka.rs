@@ -312,9 +312,13 @@ fn weigh_patience(stable: f64, setup: &mut Setup) {
     }
     if setup.flaw.is_some() {
         let why = "This mends only a split: the resolver then waits until all nodes see the same.";
-        let enough = if nodes >= 1_000 { 30e3 } else { 20e3 };
-        setup.cure("stable-after", Amount::Time(enough), why);
+        setup.cure("stable-after", Amount::Time(advised_millis(nodes)), why);
     }
+}
+
+/// Returns the shortest `stable-after` that is advised.
+fn advised_millis(nodes: u32) -> f64 {
+    if nodes >= 1_000 { 30e3 } else { 20e3 }
 }
 
 /// Nodes that did not watch the other side of a split begin to when its first nodes are unreachable, and notice it one pause later.
@@ -327,7 +331,8 @@ fn weigh_late_watchers(stable: f64, pause: f64, setup: &mut Setup) {
         ));
         let why =
             "This mends only a split: the resolver then waits until all nodes have noticed it.";
-        setup.cure("stable-after", Amount::Time((2e3 * pause).max(20e3)), why);
+        let enough = (2e3 * pause).max(advised_millis(setup.given.nodes));
+        setup.cure("stable-after", Amount::Time(enough), why);
     }
 }
 

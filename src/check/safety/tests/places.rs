@@ -37,6 +37,9 @@ fn a_setting_inside_another_section_does_not_count() {
     for (system, text) in [
         ("Akka", &*format!("mine.akka.{PAUSE}")),
         ("Consul", "ports {\n  gossip_lan {\n    suspicion_mult = 9\n  }\n}"),
+        ("Akka", &*format!("services {{ url = x }}\nmine.akka.{PAUSE}")),
+        ("Consul", "services {\n  name = \"web\"\n}\nports {\n  gossip_lan {\n    suspicion_mult = 9\n  }\n}"),
+        ("Consul", "{\"services\": [{\"name\": \"web\"}], \"ports\": {\"gossip_lan\": {\"suspicion_mult\": 9}}}"),
         ("Consul", "gossip_lan {\n  reconnect_timeout = \"9h\"\n}"),
         ("Nomad", "client {\n  server {\n    heartbeat_grace = \"1m\"\n  }\n}"),
         ("Cassandra", "server_encryption_options:\n  phi_convict_threshold: 12"),
@@ -118,4 +121,18 @@ fn a_resolver_that_is_too_quick_for_a_thousand_nodes_is_a_flaw() {
     };
     assert!(flaw(1_000, "20s").is_some());
     assert_eq!([flaw(1_000, "30s"), flaw(999, "20s")], [None, None]);
+}
+
+#[test]
+fn the_advice_for_a_thousand_nodes_has_no_flaw_itself() {
+    let text = format!(
+        "{RESOLVER}akka.cluster.split-brain-resolver.stable-after = 5s\nakka.cluster.failure-detector.acceptable-heartbeat-pause = 10s"
+    );
+    let report = checked(&text, "", among(1_000, 2.0)).report();
+    let advice = report
+        .advice
+        .iter()
+        .find(|it| it.line.contains("stable-after"))
+        .expect("advice");
+    assert!(advice.line.contains("30s"), "{}", advice.line);
 }
