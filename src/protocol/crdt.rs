@@ -192,6 +192,10 @@ impl Protocol for State {
 
         self.write(cx.me.picked_at().as_micros() / 1_000, cx);
         self.publish(cx);
+        // A counter would take the versions of a table for counts, and they may be timestamps.
+        if self.kind == PN_COUNTER {
+            return;
+        }
         // In a room that was running another protocol, the node has heard of these events already.
         let rows = cx.me.books().iter();
         for event in Vec::from_iter(rows.map(|(origin, row)| cx.rumor(origin, *row))) {

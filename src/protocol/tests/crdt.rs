@@ -249,3 +249,16 @@ fn after_many_deletions_a_new_book_spreads_about_as_fast_by_delta_as_by_state() 
         assert_eq!(delta, state, "seed {seed}");
     }
 }
+
+#[test]
+fn a_counter_does_not_count_the_timestamps_of_a_register() {
+    let run = crate::test_support::played(
+        "protocol crdt lww over everyone\nnew 5\nrun 20s\nbook 8001 Kim\nprotocol crdt pn-counter\nrun 40s",
+    );
+    let answers = Vec::from_iter(
+        run.members()
+            .values()
+            .map(|member| member.node.dissemination().answer()),
+    );
+    assert_eq!(answers, vec![Some(Answer::Count(5)); 5]);
+}
