@@ -84,6 +84,11 @@ impl Standing {
             "Only cut links hold the room together.".to_owned()
         } else if connected < all {
             "The room has fallen apart.".to_owned()
+        } else if all < 2 {
+            format!(
+                "{} is running.",
+                if all == 0 { "No node" } else { "Only one node" }
+            )
         } else if has_frozen {
             format!("The {all} running nodes are connected.")
         } else {

@@ -103,14 +103,13 @@ impl Facts<'_> {
         ))
     }
 
-    /// Returns how many of the last commands are links at one instant.
+    /// Returns how many of the last commands are links between two nodes, at one instant.
     fn links_at_once(&self) -> usize {
         let instant = self.actions.last().map(|given| given.moment.at);
+        let is_pair = |command: &Command| matches!(command, Command::Link(a, b) if self.run.meant(a).and(self.run.meant(b)).is_some());
         let latest_first = self.actions.mentionable().iter().rev();
         latest_first
-            .take_while(|given| {
-                Some(given.moment.at) == instant && matches!(given.command, Command::Link(..))
-            })
+            .take_while(|given| Some(given.moment.at) == instant && is_pair(&given.command))
             .count()
     }
 

@@ -35,8 +35,8 @@ const OF_ATTEMPTS: &[Rule] = table! {
 /// What the room is doing.
 const OF_ROOM: &[Rule] = table! {
     empty_room, trouble::nobody_runs, trouble::stranded_newcomer, trouble::loners, trouble::silent_script, trouble::script_error,
-    question::under_judge, question::doubt, question::answers, showcase::members,
-    books::all_frozen, books::other_book_stuck, faults::forecast, books::too_few,
+    question::under_judge, question::doubt, question::answers, books::all_frozen,
+    showcase::members, books::other_book_stuck, faults::forecast, books::too_few,
     books::old_book, books::one_book, books::all_known, books::least_known, books::all_books,
     question::traffic,
 };

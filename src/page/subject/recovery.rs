@@ -6,6 +6,7 @@ use crate::analysis::diagnosis::{Barrier, Remedy};
 use crate::base::sort;
 use crate::command::Command;
 use crate::message::{Liveness, NodeId};
+use crate::node::Node;
 use crate::simulation::{Ran, Simulation, Status};
 
 /// The most rounds and the most [work](Simulation::work) of a rehearsal. It runs between two frames.
@@ -39,6 +40,8 @@ pub(crate) fn is_due(run: &Simulation) -> bool {
         && running.len() > 1
         && run.members().len() <= NODES_MAX
         && run.network().links.is_whole()
+        && run.network().holds().is_empty()
+        && run.closed_by_loss().next().is_none()
         && run.schedules().all().is_empty()
         && run
             .members()
@@ -65,7 +68,16 @@ pub(crate) fn damage(run: &Simulation) -> Option<Damage> {
             Damage::Doubts
         });
     }
-    (run.greatest_part() < running.len()).then_some(Damage::Parts)
+    let strangers =
+        run.ids_where(|member| member.status == Status::Up && is_stranger(&member.node));
+    (run.greatest_part() + strangers.len() < running.len()).then_some(Damage::Parts)
+}
+
+/// Returns whether a node has never heard of another. It has lost nothing, and only needs an introduction.
+fn is_stranger(node: &Node) -> bool {
+    node.peers().is_empty()
+        && node.membership().spares().is_empty()
+        && node.books().iter().next().is_none()
 }
 
 /// What a rehearsal has found about a room after a repair.
@@ -82,13 +94,27 @@ impl Outcome {
     pub(super) fn of(run: &Simulation) -> Option<Self> {
         let end = rehearsed(run.clone())?;
         let Some(found) = damage(run) else {
-            return damage(&end).is_none().then_some(Self::Recovered);
+            let is_whole =
+                run.greatest_part() == run.ids_where(|member| member.status == Status::Up).len();
+            return (is_whole && damage(&end).is_none()).then_some(Self::Recovered);
         };
         // Suspicions come and go. Only the same verdict, now and then, is one that stays.
         let lasts = match found {
             Damage::Doubts | Damage::MutualVerdicts => {
                 let at_end = verdicts(&end);
-                verdicts(run).iter().any(|pair| at_end.contains(pair))
+                let stay = Vec::from_iter(
+                    verdicts(run)
+                        .into_iter()
+                        .filter(|pair| at_end.contains(pair)),
+                );
+                // Those who go on calling each other may get through later than a rehearsal lasts.
+                let is_silent = |&(judge, judged): &(NodeId, NodeId)| {
+                    end.members()
+                        .get(judge)
+                        .is_some_and(|it| !end.contacts(it).contains(&judged))
+                };
+                stay.iter()
+                    .any(|pair| found == Damage::Doubts || is_silent(pair))
             }
             Damage::Parts => damage(&end) == Some(found),
         };
@@ -196,6 +222,33 @@ mod tests {
         );
         assert_eq!(Outcome::of(&phi), None);
         assert!(matches!(Outcome::of(&swim), Some(Outcome::Damaged(_, links)) if links.len() == 4));
+    }
+
+    #[test]
+    fn verdicts_do_not_stay_while_a_fault_is_left_or_a_node_still_calls() {
+        for fault in ["loss 100%", "hold 8001 <-> 8002"] {
+            assert!(!is_due(&room("swim", fault)), "{fault}");
+        }
+        let run = room(
+            "memberlist reconnect 600000",
+            "partition 8001,8002 | 8003,8004; run 90s; heal",
+        );
+        assert_eq!(
+            (damage(&run), Outcome::of(&run)),
+            (Some(Damage::MutualVerdicts), None)
+        );
+    }
+
+    #[test]
+    fn a_newcomer_who_knows_nobody_is_no_damage() {
+        for membership in ["cyclon", "swim"] {
+            let run = room(membership, "new jimmy; run 5s");
+            assert_eq!(
+                (damage(&run), Outcome::of(&run)),
+                (None, None),
+                "{membership}"
+            );
+        }
     }
 
     #[test]

@@ -152,7 +152,7 @@ impl Simulation {
     }
 
     /// Returns the nodes besides its peers that a node may still write to. A dead node has lost them.
-    pub(super) fn contacts(&self, member: &NodeEntry) -> Vec<NodeId> {
+    pub(crate) fn contacts(&self, member: &NodeEntry) -> Vec<NodeId> {
         if member.status == Status::Dead {
             return Vec::new();
         }

@@ -712,3 +712,18 @@ fn a_guest_is_greeted_beside_the_reason_and_the_remedy() {
         ["Someone has shared this simulation of a gossip protocol."]
     );
 }
+
+#[test]
+fn an_overlay_has_words_for_a_stranger_and_for_a_room_that_hardly_runs() {
+    for (lines, words) in [
+        ("new jimmy; run 5s", "Jimmy knows nobody"),
+        ("freeze; run 1s", "nobody talks"),
+        ("kill 8002..8005; run 1s", "Only one node is running"),
+    ] {
+        let mut tab = room("cyclon", 5, 0);
+        tab.give(lines);
+        let caption = tab.model.caption();
+        let said = format!("{} {}", caption.headline(), caption.second_line);
+        assert!(said.contains(words), "{lines}: {said}");
+    }
+}
