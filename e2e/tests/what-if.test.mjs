@@ -49,6 +49,12 @@ test.inBothBuilds(
   },
 );
 
+// The start of the page takes much of the stack, most of all in the development build.
+test.inBothBuilds("what if: the page can start with it", async ({ newPage }) => {
+  const page = await open(newPage, { path: `${path}&view=compare`, reducedMotion: "reduce" });
+  await hasAllRuns(page);
+});
+
 test("what if: a value of a chart opens one of its runs, by keyboard and on a phone", async ({ newPage }) => {
   const page = await open(newPage, { path, reducedMotion: "reduce", viewport: { width: 390, height: 844 } });
   await page.locator(".what-if-tab").click();

@@ -130,11 +130,12 @@ impl Feature for WhatIf {
         }
     }
 
-    /// Keeps only the question.
+    /// Keeps only the question, and why typed commands are none.
     fn hide(&mut self) {
         *self = Self {
             wanted: self.wanted.take(),
             typed: std::mem::take(&mut self.typed),
+            refusal: self.refusal.take(),
             lesson: self.lesson.take(),
             ..Self::default()
         };
@@ -303,6 +304,7 @@ impl WhatIf {
             let run = cx.session.history.current();
             let premise = Premise::of(run.recording(), run.live(), cx.room.rules.entry, followed);
             let earlier = self.inquiry.take();
+            self.opening = None;
             self.inquiry = premise.map(|premise| self.inquiry(premise, earlier, cx));
         }
 
@@ -384,6 +386,7 @@ impl WhatIf {
         let Some(asked) = self.inquiry.as_ref().and_then(pick) else {
             return;
         };
+        self.opening = None;
         self.inquiry = self.inquiry.take().map(|inquiry| inquiry.asking(asked));
         self.wanted = self.inquiry.as_ref().map(|inquiry| Wanted {
             run: cx.session.history.current().id,

@@ -58,6 +58,8 @@ pub(crate) enum Quantity {
     Comeback,
     /// The runs in which not all get there: somebody is left out, or the room falls apart.
     Shortfall,
+    /// The nodes that a book leaves out.
+    LeftOut,
     /// The time until all have heard, agree or have noticed.
     Time,
     Messages,

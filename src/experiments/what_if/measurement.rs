@@ -213,12 +213,8 @@ impl Measurement {
 
         watch.looked_at = look_at;
         watch.looks += 1;
-        // A command that is still to come may be the repair that news waits for.
-        if matches!(
-            self.plan.focus,
-            Focus::Book(_) | Focus::Agreement | Focus::Trust
-        ) && !self.trial.to_come().is_empty()
-        {
+        // A command that is still to come may be a fault, or the repair that news waits for.
+        if !self.trial.to_come().is_empty() {
             watch.looks_max = watch.looks + self.plan.rounds_max * LOOKS;
         }
         true
@@ -287,7 +283,9 @@ impl Measurement {
         );
         let has_cost = watch.told.is_some()
             || is_counted && (is_about_members || never_rests(run) || !run.tells_favourites());
-        let is_over = is_reached && has_cost || watch.looks >= watch.looks_max;
+        // Unlike one book, an agreement can be undone by a command that is still to come.
+        let may_change = self.plan.focus == Focus::Agreement && !self.trial.to_come().is_empty();
+        let is_over = is_reached && has_cost && !may_change || watch.looks >= watch.looks_max;
         is_over.then(|| {
             let mut cost = watch.told.unwrap_or_else(|| self.traffic(watch));
             // A burst that is over is no rate.
@@ -366,8 +364,12 @@ impl Measurement {
                 let trusted = running
                     .iter()
                     .filter(|node| run.doubt_about(**node).count(Liveness::Dead) == 0);
-                // The last command is the repair.
-                let repaired_at = run.commands().last()?.moment.at.max(watch.since);
+                let repair = run
+                    .commands()
+                    .iter()
+                    .rfind(|given| matches!(given.command, Command::Heal(_) | Command::Thaw(_)));
+                let repaired_at =
+                    repair.map_or(watch.since, |repair| repair.moment.at.max(watch.since));
                 (
                     trusted.count(),
                     running.len(),

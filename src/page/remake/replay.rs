@@ -6,13 +6,13 @@ use super::at_start;
 use super::begin_again::{fitted_config, link, protocol_commands, round_for, wired};
 use super::calm_copy::{Kept, calm_copy};
 use crate::base::time::{SimTime, Span};
-use crate::command::{Command, Moment, Nemesis, Setting, Statement, parse, statements};
+use crate::command::{Command, Moment, Nemesis, Scope, Setting, Statement, parse, statements};
 use crate::network::topology::Topology;
 use crate::network::{LinkSetting, Loss};
 use crate::page::room::rehearsal::Rehearsal;
 use crate::page::rules::rule_numbers::span_in_words;
 use crate::protocol::guide::{Entry, Wiring, entries, impatient, running};
-use crate::protocol::settings::{GOSSIP, PEERS, TTL};
+use crate::protocol::settings::{GOSSIP, PEERS, REPICK, TTL};
 use crate::protocol::{Layer, ProtocolConfig};
 use crate::runs::scenario::is_same_thing;
 use crate::runs::trial::Timetable;
@@ -78,9 +78,12 @@ impl Change {
     pub(crate) fn line(&self) -> Option<String> {
         match self {
             Self::Set(command) => Some(command.to_string()),
-            Self::Add(added) => Some(
-                Vec::from_iter(added.iter().map(|(_, command)| command.to_string())).join("; "),
-            ),
+            Self::Add(added) => {
+                let line = |(at, command): &(Option<SimTime>, Command)| {
+                    at.map_or(command.to_string(), |at| format!("at {at} {command}"))
+                };
+                Some(Vec::from_iter(added.iter().map(line)).join("; "))
+            }
             Self::Shape { shape, .. } => Some(Command::Set(Setting::Topology(*shape)).to_string()),
             Self::Without(_)
             | Self::Size { .. }
@@ -123,6 +126,11 @@ impl Replay {
                 }
             }
             Change::Crowd(count) => {
+                let repick = room
+                    .settings()
+                    .repick()
+                    .map(|every| Command::set(REPICK, every.as_micros()));
+                replay.left_out.extend(repick);
                 *commands = calm_copy(old, room, count, Kept::Network)
                     .0
                     .recording()
@@ -212,9 +220,16 @@ fn add(
         let command = completed(command);
         let set_up = commands.partition_point(|given| given.moment.at == SimTime::ZERO);
         let first_birth = commands[..set_up].iter().position(is_birth);
-        let index = first_birth
-            .filter(|_| command.is_for_newcomers())
-            .unwrap_or(set_up);
+        let index = match command {
+            _ if command.is_for_newcomers() => first_birth.unwrap_or(set_up),
+            Command::Set(_) | Command::Links(_, Scope::Everywhere) | Command::Protocol(_) => {
+                commands[..set_up]
+                    .iter()
+                    .position(|given| sends_news(&given.command))
+                    .unwrap_or(set_up)
+            }
+            _ => set_up,
+        };
 
         let later = commands.extract_if(index.., |later| is_same_thing(&later.command, &command));
         overriding.extend(later.map(|later| later.command));
@@ -229,6 +244,17 @@ fn add(
         }
     }
     overriding
+}
+
+fn sends_news(command: &Command) -> bool {
+    matches!(
+        command,
+        Command::Book { .. }
+            | Command::Delete(_)
+            | Command::Gossip(..)
+            | Command::Send { .. }
+            | Command::Request { .. }
+    )
 }
 
 /// Removes the fault at an index, and the commands that only repair it. Returns the time of the first of those.

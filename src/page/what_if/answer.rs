@@ -2,7 +2,7 @@
 
 use super::charts::Chart;
 use super::outcome::outcome;
-use super::results::{Results, has_total};
+use super::results::{Results, goes_on, has_total};
 use crate::analysis::question::Phrase;
 use crate::base::english::capital;
 use crate::experiments::what_if::Reading;
@@ -96,7 +96,13 @@ impl Evidence {
             .then_some(stated)
             .into_iter()
             .chain(Quantity::HARMS);
+        // If most runs of both values leave somebody out, it still matters how many.
+        let left_out = self
+            .results
+            .is_usual(Quantity::Shortfall)
+            .then_some(Quantity::LeftOut);
         harms
+            .chain(left_out)
             .chain([stated])
             .chain(has_time.then_some(Quantity::Time))
     }
@@ -388,13 +394,14 @@ impl Evidence {
     /// Says which of the two never stops sending, if only one does. A total hides that.
     fn endless_talk(&self) -> Option<String> {
         let results = &self.results;
-        let goes_on = results
-            .compared
-            .map(|column| !results.columns[column].iter().any(has_total));
-        let side = goes_on
+        let is_endless = results.compared.map(|column| {
+            results.columns[column].iter().any(goes_on)
+                && !results.columns[column].iter().any(has_total)
+        });
+        let side = is_endless
             .iter()
             .position(|it| *it)
-            .filter(|_| goes_on[0] != goes_on[1] && self.safeguard.is_none())?;
+            .filter(|_| is_endless[0] != is_endless[1] && self.safeguard.is_none())?;
         Some(format!(
             "{}, the nodes go on sending after that.",
             self.beginnings[side]
@@ -403,7 +410,9 @@ impl Evidence {
 
     fn charts(&self, danger: Quantity) -> [Chart; 2] {
         let heading = match danger {
-            _ if self.safeguard.is_some() || danger.is_harm() => "The danger",
+            _ if self.safeguard.is_some() || danger.is_harm() || danger == Quantity::LeftOut => {
+                "The danger"
+            }
             Quantity::Time => "The time",
             _ => "The messages",
         };

@@ -2,6 +2,7 @@
 
 use super::questions::Variant;
 use super::results::Results;
+use crate::analysis::measures::own::Focus;
 use crate::base::english::{counted, listed};
 use crate::base::time::SimTime;
 use crate::experiments::what_if::Plan;
@@ -86,4 +87,11 @@ fn outgrown_options(room: &Simulation, change: &Change) -> Option<String> {
             listed(&options)
         )
     })
+}
+
+/// Says what the cost of a flood depends on, if one takes part in a race.
+pub(super) fn links_of_flood(variants: &[&Variant], focus: Focus) -> Option<String> {
+    let floods = |variant: &&Variant| matches!(variant.change, Change::Protocol(entry) if entry.about.floods);
+    (matches!(focus, Focus::Book(_)) && variants.iter().any(floods))
+        .then(|| "A flood crosses every link, so it is cheap only on few links.".to_owned())
 }

@@ -1,7 +1,7 @@
 //! The work on one question: its two rooms, and the runs with other seeds.
 
 use super::answer::{Answer, Evidence};
-use super::circumstance::circumstance;
+use super::circumstance::{circumstance, links_of_flood};
 use super::pair::Pair;
 use super::premise::{Premise, is_fault};
 use super::questions::{Question, Variant};
@@ -198,6 +198,14 @@ impl Inquiry {
         !self.question().has_values() || self.is_own_room() && self.premise.has_fault()
     }
 
+    fn condition_in_words(&self, staged: Option<Condition>) -> String {
+        match staged {
+            Some(condition) => condition_in_words(&self.premise, &condition),
+            None if self.is_own_room() => "in your room".to_owned(),
+            None => "in a new room".to_owned(),
+        }
+    }
+
     /// Returns the results of the plans from the `first` on.
     fn results(&self, first: usize, condition: Option<Condition>) -> Results {
         let series = &self.series.work;
@@ -213,11 +221,7 @@ impl Inquiry {
                 .position(|it| *it == variant)
                 .unwrap_or(0)
         });
-        let words = match condition {
-            Some(condition) => condition_in_words(&self.premise, &condition),
-            None if self.is_own_room() => "in your room".to_owned(),
-            None => "in a new room".to_owned(),
-        };
+        let words = self.condition_in_words(condition);
         let change = &self.variant().change;
         let plan = &series.plans[first];
         let results = Results {
@@ -271,7 +275,10 @@ impl Inquiry {
         let circumstance =
             circumstance(&variants, &self.series.work.plans, &results).filter(|_| needs_reason);
         Evidence {
-            circumstance: self.mended_fault().or(circumstance),
+            circumstance: self
+                .mended_fault()
+                .or(circumstance)
+                .or_else(|| links_of_flood(&variants, results.focus)),
             safeguard: question.safeguard,
             is_staged: self.danger.is_some(),
             has_visitors_event: self.pair.plans[0].added.is_none(),

@@ -4,17 +4,22 @@ use super::wording::rate;
 use crate::analysis::measures::own::{Focus, Overlay};
 use crate::analysis::question::Phrase;
 use crate::analysis::snapshot::bytes;
-use crate::base::english::{counted, grouped};
+use crate::base::english::{capital, counted, grouped};
 use crate::base::time::{Span, elapsed};
 use crate::experiments::what_if::{Finding, Reading};
 use crate::runs::trial::ROUNDS_MAX;
 
-/// Returns the results of two runs. `condition` is the change: "In run A".
-pub(super) fn of_two_runs(condition: &str, focus: Focus, readings: &[Reading; 2]) -> Phrase {
+/// Returns the results of two runs. `condition` is the change, "In run A", and `place` is the other room, "in your room".
+pub(super) fn of_two_runs(
+    condition: &str,
+    place: &str,
+    focus: Focus,
+    readings: &[Reading; 2],
+) -> Phrase {
     let [ours, theirs] = readings.map(|reading| outcome(focus, &reading));
     Phrase {
         strong: format!("{condition}, {theirs}."),
-        rest: format!("In your room, {ours}."),
+        rest: format!("{}, {ours}.", capital(place)),
     }
 }
 

@@ -93,7 +93,11 @@ impl Pair {
         });
         let remark = "Both rooms are new. They have your protocols, settings, latency and loss, and the \
                       links that the protocol usually gets.";
-        Self::of_new_rooms(plans, remark.to_owned())
+        let change = Change::Crowd(count);
+        Self {
+            left_out: Replay::of(&premise.plan.room, &premise.room, &change).left_out,
+            ..Self::of_new_rooms(plans, remark.to_owned())
+        }
     }
 
     fn of_new_rooms(plans: [Plan; 2], remark: String) -> Self {
@@ -142,8 +146,12 @@ fn added_event(premise: &Premise, change: &Change, replay: &Replay) -> Option<(P
             if !premise.has_event_in(&replay.timetable)
                 || spoils_event(&premise.plan, &replay.timetable) =>
         {
-            let other = replay.timetable.without_time(SimTime::MAX);
-            premise.with_added_event(typed_fault(premise, change), &[other])
+            let at = typed_fault(premise, change);
+            let others = at
+                .into_iter()
+                .chain([SimTime::MAX])
+                .map(|at| replay.timetable.without_time(at));
+            premise.with_added_event(at, &Vec::from_iter(others))
         }
         _ => None,
     }
@@ -193,10 +201,9 @@ fn other_start(plan: &Plan, change: &Change, theirs: &Timetable) -> Option<(Plan
         .into_iter()
         .filter_map(|commands| Some(commands.get(shared)?.moment.at))
         .min()?;
-    let news = ours
-        .iter()
-        .find(|given| given.moment.at >= parted_at && brings_news(&given.command));
-    let start = news.map_or(parted_at, |news| news.moment.at);
+    let all = ours.iter().chain(&theirs.commands);
+    let news = all.filter(|given| given.moment.at >= parted_at && brings_news(&given.command));
+    let start = news.map(|news| news.moment.at).min().unwrap_or(parted_at);
 
     let what = match change {
         Change::Without(_) if plan.focus != Focus::Peers && Some(start) < plan.since => "fault",

@@ -68,7 +68,7 @@ impl Results {
             .columns
             .iter()
             .flatten()
-            .filter(|run| !has_total(run))
+            .filter(|run| goes_on(run))
             .filter_map(finding_of)
             .peekable();
         self.is_per_book =
@@ -117,6 +117,9 @@ impl Results {
             Quantity::FalseVerdict => Some((finding.false_verdicts > 0).into()),
             Quantity::Comeback => Some(finding.comeback.is_some().into()),
             Quantity::Shortfall => Some((finding.missing() > 0).into()),
+            Quantity::LeftOut => {
+                matches!(self.focus, Focus::Book(_)).then_some(finding.missing() as f64)
+            }
             Quantity::Time => Some(
                 (finding.time?.as_secs_f64() - self.repair.map_or(0.0, Span::as_secs_f64)).max(0.0),
             ),
@@ -250,6 +253,11 @@ impl Results {
 /// Returns whether the nodes of a run have stopped telling, so that its cost is a total.
 pub(super) fn has_total((_, reading): &Run) -> bool {
     matches!(reading, Reading::Measured(_, Cost { over: None, .. }))
+}
+
+/// Returns whether the nodes of a run were still telling at its end.
+pub(super) fn goes_on((_, reading): &Run) -> bool {
+    matches!(reading, Reading::Measured(_, Cost { over: Some(_), .. }))
 }
 
 fn finding_of((_, reading): &Run) -> Option<&Finding> {

@@ -48,15 +48,15 @@ pub(crate) struct ShownRoom {
     pub cost: String,
 }
 
-/// One room.
+/// One room. Its runs are boxed, because a build without optimisation copies it many times on a small stack.
 struct Side {
-    measurement: Measurement,
+    measurement: Box<Measurement>,
     /// The run at its event, unless it is too large to replay.
-    at_event: Option<Trial>,
+    at_event: Option<Box<Trial>>,
     /// The run as far as the picture has got, during a replay.
-    replayed: Option<Trial>,
+    replayed: Option<Box<Trial>>,
     /// The run on its way to the first harm, if the picture stops there, and whether it has arrived.
-    stopped: Option<(Trial, bool)>,
+    stopped: Option<(Box<Trial>, bool)>,
     animation: Animation,
     shown: Option<ShownRoom>,
 }
@@ -73,7 +73,7 @@ pub(crate) struct Sides {
 impl Side {
     fn of(plan: Plan) -> Self {
         Self {
-            measurement: Measurement::of(plan),
+            measurement: Box::new(Measurement::of(plan)),
             at_event: None,
             replayed: None,
             stopped: None,
@@ -90,7 +90,7 @@ impl Side {
             && self.measurement.since().is_some()
             && trial.run.members().len() <= FITTED_MAX
         {
-            self.at_event = Some(trial.clone());
+            self.at_event = Some(Box::new(trial.clone()));
         }
         is_over
     }
@@ -126,9 +126,9 @@ impl Side {
 
     /// Returns its picture, and the words under it. `harm` is the one at which it is stopped.
     fn shown(&self, harm: Option<Quantity>) -> ShownRoom {
-        let Measurement { plan, trial, .. } = &self.measurement;
-        let stopped = self.stopped.as_ref().map(|(trial, _)| trial);
-        let run = &self.replayed.as_ref().or(stopped).unwrap_or(trial).run;
+        let Measurement { plan, trial, .. } = &*self.measurement;
+        let stopped = self.stopped.as_ref().map(|(trial, _)| &**trial);
+        let run = &self.replayed.as_deref().or(stopped).unwrap_or(trial).run;
         let room = room_view(run, plan.focus, self.measurement.book());
         let since = self.measurement.since().unwrap_or_default();
         let reading = self.measurement.reading().unwrap_or(Reading::Void);

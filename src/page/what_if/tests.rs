@@ -10,7 +10,7 @@ use crate::analysis::measures::own::Focus;
 use crate::analysis::news::Audience;
 use crate::base::time::{Span, elapsed};
 use crate::command::Command;
-use crate::experiments::what_if::{Measurement, Plan, Reading, SEEDS, SeedSeries};
+use crate::experiments::what_if::{Finding, Measurement, Plan, Reading, SEEDS, SeedSeries};
 use crate::message::NodeId;
 use crate::page::remake::replay::Change;
 use crate::protocol::guide::{Entry, entries};
@@ -77,6 +77,7 @@ fn answer(premise: &Premise, subject: &str, value: &str) -> String {
     let (condition, pair) = pair(premise, subject, value);
     of_two_runs(
         &condition,
+        "in your room",
         premise.plan.focus,
         &pair.plans.each_ref().map(reading),
     )
@@ -479,7 +480,7 @@ fn assert_every_question_is_answered(premise: &Premise, room: &str) {
             let readings = trials
                 .each_ref()
                 .map(|measurement| measurement.reading().unwrap());
-            let said = of_two_runs(&variant.condition(), focus, &readings).strong;
+            let said = of_two_runs(&variant.condition(), "in your room", focus, &readings).strong;
             if let Reading::Measured(finding, _) = readings[1] {
                 let figure = match (finding.time, focus) {
                     (Some(Span::ZERO), Focus::Agreement) => "before the count".to_owned(),
@@ -615,4 +616,68 @@ fn an_option_that_is_typed_alone_keeps_all_others() {
         "{last}"
     );
     assert!(line("pul").unwrap_err().contains("pul"));
+}
+
+/// Returns the results of a room without typed commands, and with them.
+fn typed(premise: &Premise, lines: &str) -> [Finding; 2] {
+    let change = Change::typed(lines, premise.room.choice()).unwrap();
+    Pair::of(premise, &change)
+        .plans
+        .map(|plan| match reading(&plan) {
+            Reading::Measured(finding, _) => finding,
+            other => panic!("{lines}: {other:?}"),
+        })
+}
+
+#[test]
+fn a_typed_setting_holds_for_a_book_of_the_first_instant() {
+    assert_eq!(
+        typed(&of_showcase("infect-and-die"), "loss 100%")[1].reached,
+        1
+    );
+}
+
+#[test]
+fn an_agreement_is_measured_until_the_last_typed_command() {
+    let [_, late] = typed(
+        &of_showcase("anti-entropy"),
+        "at 30s isolate 8001; at 40s book 8002 Kim; at 50s heal",
+    );
+    assert!(late.time > Some(Span::from_secs(10)), "{late:?}");
+}
+
+#[test]
+fn trust_is_timed_from_the_repair_and_not_from_a_later_command() {
+    let room = "set topology complete\nprotocol mail over phi\nnew 4\nrun 5s\nfreeze 8002\nrun 40s\nthaw 8002";
+    let [ours, theirs] = typed(
+        &premise(room, Some(Entry::named("phi"))),
+        "at 60s book 8001 Kim",
+    );
+    assert!(
+        ours.time > Some(Span::ZERO) && theirs.time == ours.time,
+        "{ours:?} {theirs:?}"
+    );
+}
+
+#[test]
+fn an_added_book_is_picked_by_a_node_that_the_typed_fault_leaves_running() {
+    assert_eq!(
+        typed(
+            &premise(CROWD, None),
+            "at 5s kill 8001; at 10s restart 8001"
+        )[1]
+        .missing(),
+        0
+    );
+}
+
+#[test]
+fn a_changed_room_says_what_it_has_and_what_it_lacks() {
+    let premise = premise("set repick 10s\nnew ada\nnew bob join ada", None);
+    assert_eq!(
+        Pair::of(&premise, &Change::Crowd(8)).left_out,
+        ["set repick 10s".parse().unwrap()]
+    );
+    let change = Change::typed("at 5s kill ada; loss 5%", premise.room.choice());
+    assert_eq!(change.unwrap().line().unwrap(), "at 5s kill ada; loss 5%");
 }

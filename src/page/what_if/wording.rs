@@ -94,6 +94,7 @@ impl Results {
                 format!("the book, with announcements and requests, takes {amount}")
             }
             Quantity::Messages | Quantity::Bytes => format!("it takes {amount}"),
+            Quantity::LeftOut => format!("the book misses {written} of the nodes"),
             Quantity::Copies => format!("the book is sent {written} times"),
             Quantity::Entries => format!("a node keeps {written} others in its lists"),
             harm => format!("{} {}", self.harm(harm), self.in_runs(figure, true)),
@@ -134,6 +135,7 @@ impl Results {
                 "copies of the book, without later repeats".to_owned()
             }
             Quantity::Copies => "copies of the book".to_owned(),
+            Quantity::LeftOut => "nodes that the book misses".to_owned(),
             Quantity::Entries => "others in a node's lists".to_owned(),
             harm => format!("runs of {} in which {}", self.seeds(), self.harm(harm)),
         }

@@ -553,3 +553,28 @@ fn a_sweep_says_why_it_cannot_vary_the_size() {
         "{trouble}"
     );
 }
+
+#[test]
+fn a_refused_change_is_no_question_after_another_view() {
+    let mut tab = open("?explore");
+    act(&mut tab, WhatIfAction::Type("set topology ring".to_owned()));
+    tab.act(Action::Stage(StageAction::View(View::Both)));
+    act(&mut tab, WhatIfAction::Open);
+    assert!(
+        view(&tab)
+            .subjects
+            .iter()
+            .all(|(_, subject)| !subject.contains("ring"))
+    );
+}
+
+#[test]
+fn another_question_ends_the_keeping_of_the_one_before() {
+    let mut tab = asked("mail", "run 5s", "the loss", "30%");
+    tab.act(Action::WhatIf(WhatIfAction::Keep));
+    act(&mut tab, WhatIfAction::Choose(1));
+    assert_eq!(
+        tab.model.session.run().links_by_hand().loss.to_string(),
+        "0%"
+    );
+}

@@ -69,8 +69,20 @@ impl Inquiry {
             .readings()
             .filter(|_| !self.columns.is_empty() && self.series.work.seeds == 0);
         let focus = self.pair.plans[0].focus;
-        let two_runs =
-            two_runs.map(|readings| of_two_runs(&self.variant().condition(), focus, &readings));
+        let two_runs = two_runs.map(|readings| {
+            let change = self.variant().condition();
+            if self.is_own_room() {
+                return of_two_runs(&change, "in your room", focus, &readings);
+            }
+            let condition =
+                self.condition_in_words(self.danger.as_ref().map(|stage| stage.condition));
+            of_two_runs(
+                &format!("{change}, {condition}"),
+                "without the change",
+                focus,
+                &readings,
+            )
+        });
         let mut caption = match self
             .answer
             .as_ref()

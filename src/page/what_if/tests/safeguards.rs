@@ -217,6 +217,7 @@ fn a_race_with_endless_talk_counts_the_book_on_both_sides_and_names_its_wait() {
         "{}",
         answer.headline
     );
+    assert!(answer.second_line.starts_with("A flood crosses every link"));
     let [_, price] = answer.charts;
     let copies = Vec::from_iter(
         price
@@ -317,5 +318,17 @@ fn the_charts_of_sizes_go_one_beyond_the_question() {
     assert_eq!(
         Vec::from_iter(danger.columns.iter().map(|it| &*it.label)),
         ["4", "8", "12, yours", "16"]
+    );
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn where_both_values_leave_somebody_out_the_answer_says_how_many() {
+    let headline = answer_to("fixed", "set ttl 4", "the TTL", "2")
+        .headline
+        .strong;
+    assert!(
+        headline.contains("With TTL 2, the book misses 8 of the nodes instead of 6"),
+        "{headline}"
     );
 }
