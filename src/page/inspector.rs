@@ -65,6 +65,10 @@ impl Feature for Inspector {
         &[Changed::Selection, Changed::Panel]
     }
 
+    fn forget_run(&mut self) {
+        self.sender = Sender::default();
+    }
+
     fn refresh(&mut self, _: Changed, cx: &mut Cx<'_>) {
         let run = cx.session.run();
         let view = &mut self.view;

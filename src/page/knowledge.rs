@@ -58,7 +58,7 @@ impl Knowledge {
     }
 
     pub(crate) fn is_about_life(&self) -> bool {
-        self.topic == Topic::Alive
+        self.view.matrix.topic == Topic::Alive
     }
 
     pub(crate) fn update(&mut self, action: &KnowledgeAction, cx: &mut Cx<'_>) {

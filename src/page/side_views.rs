@@ -43,6 +43,8 @@ impl Feature for SideViews {
         if changed == Changed::Selection {
             if view == View::Lanes {
                 self.messages.draw_diagram(&self.trace, cx);
+            } else if view == View::Curves {
+                self.spread.draw(&self.trace, cx);
             }
             return;
         }

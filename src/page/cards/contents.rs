@@ -231,8 +231,8 @@ impl CardView {
         if let Some((title, version)) = &card.overwritten_favourite {
             card.facts.insert(0, format!("likes {title} (v{version})"));
         }
-        // In a room this large the table is cut short, so the line of peers lists who seems suspect, dead and alive.
-        if card.keeps_watch && !is_whole {
+        // In a room this large the table is cut short, so the line of peers lists who seems suspect, dead and alive. That takes all rows.
+        if card.keeps_watch && !is_whole && more_books == 0 {
             card.peers = card.opinions().collect();
         }
         card.peers.extend(groups);

@@ -121,12 +121,12 @@ impl Model {
     /// Lets the room of a lesson or of a plan's protocol become the playground's. *Undo* leads to the run that it has interrupted.
     pub(super) fn keep_own_room(&mut self) {
         let is_stand_in = self.navigation.waiting_link.take().is_some();
-        if let Some(interrupted) = self
-            .interrupted
-            .take()
-            .filter(|it| !is_stand_in && it.session.has_begun())
-        {
-            self.come_from(*interrupted);
+        match self.interrupted.take() {
+            Some(interrupted) if !is_stand_in && interrupted.session.has_begun() => {
+                self.come_from(*interrupted)
+            }
+            Some(interrupted) => self.undo.rooms = interrupted.rooms,
+            None => {}
         }
     }
 

@@ -177,6 +177,8 @@ impl Model {
         }
         match opening {
             Ok(mut opening) => {
+                // The rest of a stopped line was meant for the room before.
+                self.queue.clear();
                 if let Some(note) = &note {
                     opening.set_up_only(note.set_up);
                 }

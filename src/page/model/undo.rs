@@ -65,6 +65,8 @@ impl Model {
     /// Puts the run that *Undo* or *Redo* has just left on the other side of the open one.
     pub(super) fn pass_room(&mut self, way: Travel, left: ParkedRun, was_playing: bool) {
         self.undo.pass(way, left);
+        // This run has to replace the other in the address, even if it is the first room.
+        self.is_greeting = false;
 
         // Playback begins with a caption, which needs the subject of this run.
         self.changed(Changed::Run);

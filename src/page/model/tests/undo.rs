@@ -433,3 +433,24 @@ fn the_batch_of_an_older_note_is_undone_together() {
         assert_eq!(tab.model.session.run().commands().len(), left);
     }
 }
+
+#[test]
+fn a_reload_after_undo_shows_the_first_room_again() {
+    let mut tab = open("");
+    let first = tab.model.session.title.clone();
+    tab.act(super::scenario("fifty-people"));
+    tab.act(UNDO);
+    tab.reload();
+    assert_eq!(tab.model.session.title, first);
+}
+
+#[test]
+fn a_kept_change_of_a_scenario_outlasts_a_reload_and_a_fresh_start() {
+    use crate::page::what_if::action::WhatIfAction;
+
+    let mut tab = after(&["run 3s"]);
+    super::what_if::act(&mut tab, WhatIfAction::Type("loss 30%".to_owned()));
+    super::what_if::act(&mut tab, WhatIfAction::Keep);
+    tab.reload();
+    assert_eq!(tab.model.session.scenario, None);
+}
