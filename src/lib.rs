@@ -23,7 +23,10 @@
 // The page uses much of the core that the terminal command does not, so only the page's build can tell which code is dead.
 #![cfg_attr(not(all(target_arch = "wasm32", feature = "ui")), allow(dead_code))]
 #![cfg_attr(
-    not(any(all(test, not(feature = "quick-tests")), all(target_arch = "wasm32", feature = "ui"))),
+    not(any(
+        all(test, not(feature = "quick-tests")),
+        all(target_arch = "wasm32", feature = "ui")
+    )),
     allow(unused_imports)
 )]
 

@@ -250,7 +250,7 @@ impl<'a> Narrator<'a> {
         kind(outline.kind).brief.replace("{}", &carries)
     }
 
-    /// The same for a message that may have been delivered before.
+    /// Describes what a delivery would do, for a message that may have been delivered before.
     pub(crate) fn predicted_delivery(self, entry: &Entry, is_repeat: bool) -> String {
         let node = self.name(entry.node);
         let what = match &entry.what {

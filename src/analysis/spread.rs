@@ -54,7 +54,7 @@ pub(crate) struct Rumors {
 }
 
 impl Rumors {
-    /// Does the same, but makes room by forgetting mere repeats. A flood has thousands of those for each new book.
+    /// Reads the new entries of a log, and makes room by forgetting mere repeats. A flood has thousands of those for each new book.
     pub(crate) fn read_sparing_news(&mut self, journal: &Journal) {
         // If there is little to forget, it is not tried again for each entry.
         let mut is_worthwhile = true;
@@ -246,7 +246,7 @@ pub(crate) struct Spread {
 }
 
 impl Spread {
-    /// Like [`of`](Self::of), together with the [repeats](Rumors::useful_repeats) of the rumor.
+    /// Reads the spread of a rumor from the log, together with the [repeats](Rumors::useful_repeats) of the rumor.
     pub(crate) fn with_repeats(
         heading: &BegunRumor,
         repeats: &[u64],

@@ -115,7 +115,7 @@ impl Grid {
         Ok(grid)
     }
 
-    /// As [`of_recording`](Self::of_recording), with one `run` after another at the end.
+    /// Returns the sweep of a recording, with one `run` after another at the end.
     pub(crate) fn with_runs(
         recording: Recording,
         sweep: Sweep,

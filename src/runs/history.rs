@@ -59,8 +59,7 @@ pub(crate) struct Run {
     pub bookmarks: Vec<(SimTime, String)>,
     live: ScheduledRun,
     checkpoints: Checkpoints,
-    /// The number of its first commands that cannot be undone: the set-up, and those shared with its
-    /// parent.
+    /// The number of its first commands that cannot be undone: the set-up.
     given_before: usize,
     /// The commands the user has planned in it, latest last, each with the number of steps taken at that
     /// point.

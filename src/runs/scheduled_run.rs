@@ -189,31 +189,20 @@ impl ScheduledRun {
     #[must_use]
     pub(crate) fn resumed_at(&self, simulation: Simulation) -> Self {
         let given = simulation.commands().len();
-        self.resumed_with(simulation, given, 0)
+        self.resumed_with(simulation, given)
     }
 
-    /// Returns the timetable as it was after `given` commands, for another run in place of its own, and
-    /// without the next `without` commands.
+    /// Returns the timetable as it was after `given` commands, for another run in place of its own.
     #[must_use]
-    pub(crate) fn resumed_with(
-        &self,
-        simulation: Simulation,
-        given: usize,
-        without: usize,
-    ) -> Self {
+    pub(crate) fn resumed_with(&self, simulation: Simulation, given: usize) -> Self {
         let mut later = self.planned.clone();
-        later.retain(|(place, _)| *place >= given.saturating_add(without));
+        later.retain(|(place, _)| *place >= given);
         self.repeating(&later, simulation, given)
     }
 
     /// Does the same as [`resumed_with`](Self::resumed_with), but also plans the commands that were given directly. All keep their order.
-    pub(crate) fn repeated_with(
-        &self,
-        simulation: Simulation,
-        given: usize,
-        without: usize,
-    ) -> Self {
-        let places = given + without..self.simulation.commands().len();
+    pub(crate) fn repeated_with(&self, simulation: Simulation, given: usize) -> Self {
+        let places = given..self.simulation.commands().len();
         let later = Vec::from_iter(places.map(|place| (place, self.planned(place).unwrap_or(0))));
         self.repeating(&later, simulation, given)
     }

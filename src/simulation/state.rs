@@ -274,7 +274,7 @@ impl Simulation {
         self.mistakes
     }
 
-    /// Returns the same with all that is known of it.
+    /// Returns the latest mistake of a script, with all that is known of it.
     pub(crate) fn latest_error(&self) -> Option<&Diagnostic> {
         self.latest_mistake.as_deref()
     }

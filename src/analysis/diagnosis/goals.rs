@@ -33,7 +33,7 @@ impl Simulation {
     }
 }
 
-/// Returns the same with the command.
+/// Returns why a room stands still, with the command that ends that; `None` if it moves.
 #[cfg_attr(target_arch = "wasm32", allow(dead_code, reason = "for the terminal"))]
 pub(crate) fn standstill(run: &Simulation) -> Option<Explanation> {
     let is_still =

@@ -78,7 +78,7 @@ pub(crate) struct LessonPageProps {
     pub view: LessonView,
     /// The reason why something was refused.
     pub refusal: Option<String>,
-    /// What the page knows about the step beyond the public `view`.
+    /// What the page knows about the step beyond `view`.
     pub step_context: Rc<StepContext>,
     pub figure: Option<Rc<Figure>>,
     /// The picture of a room that is too large for a figure.

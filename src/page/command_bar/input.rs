@@ -176,6 +176,6 @@ impl fmt::Display for Line {
 pub(crate) enum Author {
     #[default]
     Visitor,
-    /// A lesson, or the page around a frame. They rely on the exact run, so the page adds no command to theirs.
+    /// A lesson, or the page around a frame. The command bar does not name their skipped lines.
     Program,
 }

@@ -1,6 +1,4 @@
 //! The rounds of the nodes as a visitor sees them: a progress bar on each card, and the wait of a new book for its owner's next round.
-//!
-//! The bars reach the components through a Yew context of their own, so a bar can move without its card being rendered again.
 
 use std::rc::Rc;
 

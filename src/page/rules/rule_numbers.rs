@@ -264,7 +264,7 @@ pub(crate) fn word_of(run: &Simulation, entry: Entry, index: usize) -> RuleNumbe
     )
 }
 
-/// Returns a protocol if the room has to begin again when its options change. Any `protocol` restarts the protocol for news, which
+/// Returns a protocol if the room has to begin again when its options change. Such a change restarts the protocol for news, which
 /// forgets its mesh or its hot rumors.
 fn refitted(run: &Simulation, entry: Entry) -> Option<Entry> {
     run.chosen_protocol()

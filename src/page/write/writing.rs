@@ -185,7 +185,7 @@ impl Writing {
         self.is_trying = false;
     }
 
-    /// Carries out an action on the panel. [`WriteAction::Run`], `Show` and `Close` are up to the app.
+    /// Carries out an action on the panel. [`WriteAction::Run`] and `Show` are up to the feature.
     pub(crate) fn act(&mut self, action: &WriteAction) {
         match action {
             WriteAction::Edit(code) => {
@@ -303,7 +303,7 @@ impl Writing {
             })
     }
 
-    /// The same with all that is known of it.
+    /// Shows an error that the script has had in the room.
     pub(crate) fn note_error(&mut self, mistake: Diagnostic) {
         self.reveal(mistake.place.line, mistake.place.line);
         self.room_mistake = Some(mistake);

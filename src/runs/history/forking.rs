@@ -72,7 +72,7 @@ impl History {
             let place = (here.now(), here.steps());
             let count = here.commands().len();
             let old = &self.current().live;
-            let mut live = old.repeated_with(here, count, 0);
+            let mut live = old.repeated_with(here, count);
             for direct in old.direct_after(count) {
                 live.move_to_end_of_instant(&direct.given);
             }
@@ -87,7 +87,7 @@ impl History {
     /// work is done; returns whether it is reached.
     ///
     /// # Errors
-    /// The reason, if a planned command fails or the moment does not exist.
+    /// The reason, if a planned command fails or the moment has passed.
     pub(crate) fn run_to_in(
         &mut self,
         moment: Moment,

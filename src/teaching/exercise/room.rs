@@ -137,7 +137,7 @@ impl RoomAttempt {
         })
     }
 
-    /// Like [`advance`](Self::advance), with the details of a failure.
+    /// Advances the room a little. A failure comes with its details.
     pub(super) fn advance_with_details(
         &mut self,
         work_max: u64,

@@ -40,7 +40,6 @@ pub(super) fn full_body(props: &RoomCardProps, content: &CardView, is_hovered: b
         !content.facts.is_empty() && CardLines::has_room_for_facts(log_lines, props.has_tile);
     log_lines -= usize::from(has_facts);
 
-    // A card that is made from the snapshot alone cannot tell that the room spreads no books. The table then has no lines.
     let has_table = content.has_books && lines.table > 0;
 
     html! {
