@@ -80,7 +80,7 @@ impl Awaited {
     ) -> Vec<NodeId> {
         match self {
             Self::BookOf(_) | Self::NextBookOf(_) => {
-                nodes.retain(|node| is_hopeless(diagnosis, *node))
+                nodes.retain(|node| is_hopeless(diagnosis, *node));
             }
             Self::RightAnswer(question) => {
                 let blocked = obstacles(run, &run.poll(*question))

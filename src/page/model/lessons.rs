@@ -123,7 +123,7 @@ impl Model {
         let is_stand_in = self.navigation.waiting_link.take().is_some();
         match self.interrupted.take() {
             Some(interrupted) if !is_stand_in && interrupted.session.has_begun() => {
-                self.come_from(*interrupted)
+                self.come_from(*interrupted);
             }
             Some(interrupted) => self.undo.rooms = interrupted.rooms,
             None => {}
