@@ -24,7 +24,8 @@ use crate::simulation::{NodeEntry, PendingJoin, Simulation, Status};
 
 pub(crate) use crate::simulation::Barrier;
 pub(crate) use cure::Cure;
-pub(crate) use questions::{Blockage, blockage, verified_blockage};
+pub(crate) use obstacles::Blockage;
+pub(crate) use questions::{blockage, verified_blockage};
 pub(crate) use remedy::Remedy;
 pub(crate) use scripts::DeadEnd;
 pub(crate) use trials::Awaited;
@@ -37,6 +38,7 @@ mod cure;
 mod false_rows;
 pub(crate) mod goals;
 pub(crate) mod joins;
+mod obstacles;
 mod questions;
 mod remedy;
 mod rumors;

@@ -1,7 +1,7 @@
 //! Trials on copies of a run: whether some commands bring nodes what they are waiting for.
 
 use super::joins::{known_others, running_others};
-use super::questions::obstacles;
+use super::obstacles::obstacles;
 use super::{Diagnosis, Lack, Outlook, diagnose};
 use crate::command::{Command, NodeRef, Target};
 use crate::message::{Liveness, NodeId};
