@@ -780,13 +780,18 @@ fn a_student_has_one_row_however_the_course_site_names_the_files() {
         ],
     ] {
         for bytes in [report, b"Hello"] {
-            let files = [(script, right), (other, bytes)];
+            // Only a class shows that names are Canvas's.
+            let classmate = script
+                .starts_with("doejane")
+                .then_some("roebob_102_9003_flood.rhai");
+            let scripts = || [script].into_iter().chain(classmate);
+            let files = Vec::from_iter(scripts().map(|name| (name, right)).chain([(other, bytes)]));
             folder("site", &files);
             folder("site-packed", &[("all.zip", &zipped(&files))]);
             for path in ["site", "site-packed/all.zip"] {
                 assert_eq!(
                     points(path, "site"),
-                    [(script.to_owned(), Some(2))],
+                    Vec::from_iter(scripts().map(|name| (name.to_owned(), Some(2)))),
                     "{other}"
                 );
             }
