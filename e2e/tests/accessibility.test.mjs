@@ -1,7 +1,7 @@
 // Accessibility: axe in both themes, reduced motion, forced colours, large text, small and zoomed windows.
 
 import assert from "node:assert/strict";
-import { shot, test } from "../support/harness.mjs";
+import { cases, shot, test } from "../support/harness.mjs";
 import { inspector, sideways } from "../support/accessibility.mjs";
 import {
   actions,
@@ -44,20 +44,14 @@ async function compare(page) {
   await rest(page);
 }
 
-test("access: axe finds nothing in either theme: every view", async ({ newPage }) => {
+test("access: axe finds nothing in either theme: the views", async ({ newPage }) => {
   const page = await open(newPage);
   const look = inspector(page);
-  await look("first page");
   await run(page, "9s");
-  for (const line of [
-    "freeze grace",
-    "kill edsger",
-    'book ada "Solaris"',
-    "cut leslie -> ada",
-    "hold leslie -> barbara",
-    "gossip ada",
-  ])
-    await must(page, line);
+  await must(
+    page,
+    'freeze grace; kill edsger; book ada "Solaris"; cut leslie -> ada; hold leslie -> barbara; gossip ada',
+  );
   await run(page, "3s");
   await look("Room");
   await ask(page, "grace", "ada");
@@ -67,7 +61,7 @@ test("access: axe finds nothing in either theme: every view", async ({ newPage }
   await page.keyboard.press("End");
   await page.keyboard.press("+");
   await look("Messages, an event and a stretch");
-  for (const name of ["Spread", "Tree"]) {
+  for (const name of cases(["Spread"], ["Spread", "Tree"])) {
     await view(page, name);
     await look(name);
     await page.locator(".view-menu > summary").click();
@@ -83,19 +77,18 @@ test("access: axe finds nothing in either theme: the inspector and the command b
   const page = await open(newPage);
   const look = inspector(page);
   await run(page, "6s");
-  for (const line of [
-    "freeze grace",
-    "slow ada 2s",
-    "lie barbara version",
-    "every 3s for 1s isolate leslie",
-    "loss 30%",
-  ])
-    await must(page, line);
+  await must(page, "freeze grace; slow ada 2s; lie barbara version; loss 30%; every 3s for 1s isolate leslie");
   await run(page, "6s");
   await card(page, "grace").locator(".card-name").click();
-  for (const name of ["Run", "Log", "Send"]) {
+  await tab(page, "Run");
+  await page.locator("#command-input").fill("frezee ada");
+  await becomes(() => page.locator("#echo.trouble").count(), 1);
+  await look("Run, and an error while typing");
+  await give(page, "new ada");
+  for (const name of cases(["Send"], ["Log", "Send"])) {
     await tab(page, name);
-    await look(name);
+    assert.equal(await page.locator("#echo.refused").count(), 1);
+    await look(`${name}, and an error`);
   }
   await inspect(page, "grace");
   await look("a node");
@@ -111,11 +104,6 @@ test("access: axe finds nothing in either theme: the inspector and the command b
   await page.keyboard.press("Escape");
   await runs(page);
   await look("runs");
-  await page.locator("#command-input").fill("frezee ada");
-  await becomes(() => page.locator("#echo.trouble").count(), 1);
-  await look("an error while typing");
-  await give(page, "new ada");
-  await look("an error");
   look.verdict();
 });
 
@@ -126,17 +114,14 @@ test("access: axe finds nothing in either theme: menus and dialogs", async ({ ne
   await button(actions(page), "More").click();
   await look("menu");
   await page.keyboard.press("Escape");
-  for (const name of ["Speed", "Run", "Add", "Faults", "Room", "Help", "Following"]) {
+  for (const name of cases(["Run", "Faults"], ["Speed", "Run", "Add", "Faults", "Room", "Help", "Following"])) {
     await menu(page, name);
     await look(name);
     await page.keyboard.press("Escape");
   }
-  for (const [name, opens] of [
-    ["Display", () => help(page, "Display")],
-    ["Help", () => help(page, "Keys")],
-    ["Share", () => share(page)],
-  ]) {
-    await opens();
+  const dialogs = { Display: () => help(page, "Display"), Help: () => help(page, "Keys"), Share: () => share(page) };
+  for (const name of cases(["Display"], Object.keys(dialogs))) {
+    await dialogs[name]();
     await page.getByRole("dialog", { name }).waitFor();
     await look(name);
     await button(page, "Close").click();
@@ -149,22 +134,22 @@ test("access: axe finds nothing in either theme: large rooms", async ({ newPage 
   const look = inspector(page);
   await scenario(page, "Fifty people");
   await run(page, "3s");
-  await must(page, "freeze 8003");
-  await must(page, "kill 8005");
-  await view(page, "Cards");
-  await look("fifty cards");
+  await must(page, "freeze 8003; kill 8005");
+  for (const name of cases(["Cards"], ["Cards", "Knowledge"])) {
+    await view(page, name);
+    await look(`${name} of fifty`);
+  }
   await view(page, "Knowledge");
-  await look("a matrix of fifty");
   await must(page, "new 70");
   await run(page, "300ms");
   await becomes(() => page.locator(".matrix-large").count(), 1);
   await page.getByRole("grid").focus();
   await page.keyboard.press("ArrowDown");
   await look("a matrix of many");
-  await view(page, "Messages");
-  await look("lanes of many");
-  await view(page, "Picture");
-  await look("a crowd");
+  for (const name of cases(["Picture"], ["Messages", "Picture"])) {
+    await view(page, name);
+    await look(`${name} of many`);
+  }
   look.verdict();
 });
 
@@ -182,12 +167,12 @@ test("access: axe finds nothing in either theme, and nothing is too wide: a phon
   await look("first page");
   await run(page, "9s");
   await card(page, "ada").locator(".card-name").click();
-  for (const name of ["Log", "Send"]) {
+  for (const name of cases(["Log"], ["Log", "Send"])) {
     await tab(page, name);
     await look(name);
   }
   await toggleInspector(page);
-  for (const name of ["Picture", "Knowledge", "Messages", "Spread", "Tree"]) {
+  for (const name of cases(["Tree"], ["Picture", "Knowledge", "Messages", "Spread", "Tree"])) {
     await view(page, name);
     await look(name);
   }
@@ -262,8 +247,7 @@ test("access: with reduced motion, the picture changes only at events", async ({
 test("access: forced colours keep shapes, borders and the selection", async ({ newPage }) => {
   const page = await open(newPage, { forcedColors: "active", colorScheme: "dark" });
   await run(page, "9s");
-  await must(page, "freeze grace");
-  await must(page, "kill edsger");
+  await must(page, "freeze grace; kill edsger");
   await card(page, "ada").locator(".card-name").click();
   await tab(page, "Log");
   await shot(page, "access-forced-colors");
@@ -329,16 +313,19 @@ test("access: at 400% every control can be reached without scrolling sideways", 
   assert.ok(box.x >= 0 && box.width <= options.viewport.width && box.height <= options.viewport.height);
 });
 
-test("access: text of 175%, at 1280 x 720 and on a phone", async ({ newPage }) => {
+test("access: text of 175% leaves the controls within reach, and is stored", async ({ newPage }) => {
   const page = await open(newPage);
   await help(page, "Display");
   await page.getByLabel("Size of text").selectOption("175%");
   await button(page, "Close").click();
   await becomes(() => page.evaluate(() => getComputedStyle(document.documentElement).fontSize), "28px");
-  for (const [width, height] of [
-    [1280, 720],
-    [360, 740],
-  ]) {
+  for (const [width, height] of cases(
+    [[360, 740]],
+    [
+      [1280, 720],
+      [360, 740],
+    ],
+  )) {
     await page.setViewportSize({ width, height });
     await eventually(async () => assert.deepEqual(await sideways(page), []));
     await shot(page, `access-text-${width}`);

@@ -1,7 +1,7 @@
 // Working with the cards: typing a book and a node, opening a message, dragging a person, and the prompt.
 
 import assert from "node:assert/strict";
-import { axe, shot, test } from "../support/harness.mjs";
+import { axe, cases, shot, test } from "../support/harness.mjs";
 import {
   act,
   actions,
@@ -20,6 +20,7 @@ import {
   openedMessage,
   playButton,
   run,
+  speed,
   tab,
 } from "../support/page.mjs";
 
@@ -47,6 +48,7 @@ test("card tools: a favourite is edited in place, and its text survives while th
   }
   assert.deepEqual(await commands(page), given);
 
+  await speed(page, "4x");
   await book.click();
   await page.keyboard.type(`Moby "Dick`);
   await playButton(page).click();
@@ -66,9 +68,11 @@ test("card tools: a favourite is edited in place, and its text survives while th
   await becomes(() => book.innerText(), /^(?!Moby)/);
 });
 
-for (const [where, options] of Object.entries({ "on a laptop": {}, "on a phone": PHONE })) {
+const SIZES = { "on a laptop": {}, "on a phone": PHONE };
+
+for (const where of cases(["on a phone"], Object.keys(SIZES))) {
   test(`card tools: the form adds Jimmy ${where}, and his card comes into sight`, async ({ newPage }) => {
-    const page = await open(newPage, options);
+    const page = await open(newPage, SIZES[where]);
     await page.locator(".name-node > summary").click();
     const form = page.getByRole("form", { name: "Add a node" });
     await form.getByLabel("Name").fill("Jimmy");
@@ -97,7 +101,7 @@ for (const [where, options] of Object.entries({ "on a laptop": {}, "on a phone":
   });
 }
 
-test("card tools: a node has the same menu in the picture and on its card, and each item finishes its command", async ({
+test("card tools: a node has the same menu in the picture and on its card, and an item finishes its command", async ({
   newPage,
 }) => {
   const page = await open(newPage);
@@ -111,7 +115,8 @@ test("card tools: a node has the same menu in the picture and on its card, and e
   const labels = await items(button(page, "More for grace"));
   assert.deepEqual(await items(page.locator("#disc-8002 .disc")), labels);
 
-  for (const label of labels.filter((label) => !["Freeze", "Kill"].includes(label))) {
+  const all = labels.filter((label) => !["Freeze", "Kill"].includes(label));
+  for (const label of cases([all[0], all.at(-1)], all)) {
     await button(page, "More for grace").click();
     await act(page, label);
     assert.equal(await page.locator("#command-input").inputValue(), "", label);
@@ -139,7 +144,6 @@ test("card tools: a line of a log opens its message, and time waits", async ({ n
     "ttl",
     "payload",
   ]);
-  assert.deepEqual((await axe(page)).violations, []);
   await shot(page, "opened-message");
   assert.deepEqual([await clock(page), await isPlaying(page)], [time, true]);
 

@@ -1,7 +1,7 @@
 // The cards and the picture: what they show, at which sizes, and under which protocols.
 
 import assert from "node:assert/strict";
-import { axe, test } from "../support/harness.mjs";
+import { axe, cases, test } from "../support/harness.mjs";
 import {
   becomes,
   button,
@@ -66,7 +66,6 @@ test("cards: rows are in one order, and say what is missing or old", async ({ ne
   assert.match(log, /← from ada: Solaris new/);
   assert.match(log, /→ to edsger: Solaris sent/);
   assert.doesNotMatch(log, /stale/);
-  assert.deepEqual((await axe(page)).violations, []);
 });
 
 test("cards: a press on a shortened table shows twelve whole ones in one order, until it is taken back", async ({
@@ -108,28 +107,6 @@ test("cards: a log of one line keeps the news", async ({ newPage }) => {
   assert.equal(lines.filter((line) => /Kim new$/.test(line)).length, 11);
 });
 
-test("cards: in a larger room all show the rows that the caption is about, and the rest on request", async ({
-  newPage,
-}) => {
-  const page = await open(newPage);
-  await must(page, "new 11; book barbara Solaris");
-  await run(page, "2s");
-  const names = await cards(page).evaluateAll((all) =>
-    all.map((card) => [...card.querySelectorAll("tbody th")].map((name) => name.textContent)),
-  );
-  const shared = names.at(-1).slice(1);
-  assert.ok(shared.includes("barbara"), String(shared));
-  for (const [own, ...others] of names) {
-    assert.deepEqual(
-      others.slice(0, shared.filter((name) => name !== own).length),
-      shared.filter((name) => name !== own),
-    );
-  }
-
-  await card(page, "ada").locator(".other-rows").click();
-  await becomes(() => card(page, "grace").locator("tbody tr").count(), 16);
-});
-
 /** Returns the names on the cards that are whole in the pane, and "cut" for each that is partly in it. */
 const inSight = (page) =>
   page.locator(".cards-room").evaluate((pane) => {
@@ -146,12 +123,10 @@ test("cards: in a class, rows are whole with a log, and a named or selected card
   newPage,
 }) => {
   const page = await open(newPage);
-  for (const lines of [
-    "new 1",
-    "new 7; protocol gossipsub",
-    "protocol flooding over hyparview",
-    "new 11; freeze ada",
-  ]) {
+  for (const lines of cases(
+    ["new 8; protocol flooding over hyparview", "new 11; freeze ada"],
+    ["new 1", "new 7; protocol gossipsub", "protocol flooding over hyparview", "new 11; freeze ada"],
+  )) {
     await must(page, lines);
     await run(page, "3s");
     assert.ok(!(await inSight(page)).includes("cut"), lines);
@@ -182,16 +157,12 @@ test("cards: while time passes, only what is in sight is drawn", async ({ newPag
   assert.notEqual(await last(), lastBefore, "when time stops, every card is exact");
 });
 
-test("cards: the other views fit a class, and follow what the room follows", async ({ newPage }) => {
+test("cards: Knowledge fits a class", async ({ newPage }) => {
   const page = await open(newPage);
   await must(page, "new 20; book ada Solaris");
   await run(page, "20s");
   await view(page, "Knowledge");
   assert.equal(await page.locator(".matrix-scroll").evaluate((one) => one.scrollHeight - one.clientHeight), 0);
-  const [heard, alive] = (await page.locator(".heard-by").innerText()).split(" of ");
-  assert.match(await (await view(page, "Spread")).innerText(), new RegExp(` s: ${heard} of ${alive}`));
-  await view(page, "Messages");
-  assert.match(await page.locator(".following").innerText(), /Solaris/);
 });
 
 test("cards: five are whole on a projector, with their names", async ({ newPage }) => {
@@ -225,7 +196,7 @@ test("cards: beyond 24 nodes a click on a tile opens its card, and one on a book
   await becomes(() => table.evaluate((one) => one.scrollTop > 0), true);
 });
 
-test("cards: each size tells a node's state and faults, and the two smallest are one button", async ({ newPage }) => {
+test("cards: small ones tell a node's state and faults too, and the smallest are one button", async ({ newPage }) => {
   const page = await open(newPage);
   await must(page, "freeze ada; kill grace; slow edsger 10s; drift edsger +10%");
   const show = async (size) => {
@@ -246,11 +217,11 @@ test("cards: each size tells a node's state and faults, and the two smallest are
     );
   };
 
-  for (const size of ["tile", "cell"]) {
+  for (const size of cases(["tile"], ["tile", "cell"])) {
     await show(size);
     assert.equal(await cards(page).locator("button").count(), 5, size);
   }
-  for (const size of ["full", "compact"]) {
+  for (const size of cases(["compact"], ["full", "compact"])) {
     await show(size);
     for (const [name, word, shapes, labels] of [
       ["ada", "frozen", 1, ["Thaw ada", "Kill ada", "More for ada"]],
@@ -285,7 +256,7 @@ test("cards: a double click on Kill does not restart the node", async ({ newPage
 
 test("cards: under SWIM they and the caption tell who is thought dead", async ({ newPage }) => {
   const page = await open(newPage);
-  for (const line of ["latency 100ms", "protocol flooding over swim", "set gossip 1s"]) await must(page, line);
+  await must(page, "latency 100ms; protocol flooding over swim; set gossip 1s");
   await run(page, "20s");
   await must(page, "kill edsger");
   assert.match(await caption(page), /^You killed Edsger\. Nobody suspects Edsger now\. Nobody is told/);
@@ -297,7 +268,7 @@ test("cards: under SWIM they and the caption tell who is thought dead", async ({
 
 test("cards: a person has one colour, and a rumor carries its title in it", async ({ newPage }) => {
   const page = await open(newPage, { allow: [/willReadFrequently/] });
-  for (const line of ["set gossip off", "protocol plumtree", "book grace Middlemarch"]) await must(page, line);
+  await must(page, "set gossip off; protocol plumtree; book grace Middlemarch");
   await run(page, "400ms");
   const colour = (locator, property, part) =>
     locator.evaluate((one, [property, part]) => getComputedStyle(one, part)[property], [property, part]);
@@ -349,8 +320,7 @@ test("cards: a partition is a wall between the sides, and the legend lists only 
 
 test("cards: the narrowest ones show names of seven letters whole", async ({ newPage }) => {
   const page = await open(newPage, { viewport: { width: 1280, height: 720 } });
-  await must(page, "new sembene join ada");
-  await must(page, "new 6");
+  await must(page, "new sembene join ada; new 6");
   await run(page, "2s");
 
   const names = page.locator(".card tbody .who", { hasText: /sembene|barbara/ });

@@ -42,7 +42,9 @@ async function stop(page) {
 /** Returns the link that a crash would offer. */
 const handedOver = (page) => page.evaluate(() => window.watercooler.link);
 
-test("stopped: a panic is reported, and its link restores the run", async ({ newPage }) => {
+test("stopped: a panic is reported, its link restores the run, and after a second one the page starts clean", async ({
+  newPage,
+}) => {
   const page = await open(newPage, { allow: [...STOPS.allow, /of somebody else's/] });
   // Errors of other scripts, such as browser extensions, do not stop the page.
   await page.evaluate(
@@ -65,6 +67,7 @@ test("stopped: a panic is reported, and its link restores the run", async ({ new
   });
   await stop(page);
   assert.match(await dialog(page).innerText(), /You have found a bug in Watercooler\. Please reload the page\./);
+  assert.doesNotMatch(await dialog(page).innerText(), /second time/);
   assert.ok((await runLink(page)).endsWith(`#${link}`));
   assert.match(
     await report(page),
@@ -75,7 +78,20 @@ test("stopped: a panic is reported, and its link restores the run", async ({ new
   await becomes(() => clock(page), "9.000 s");
   await becomes(() => page.locator(".card.frozen").count(), 1);
   assert.equal(await dialog(page).count(), 0);
-  await run(page, "1s");
+
+  await stop(page);
+  assert.match(await dialog(page).innerText(), /This is the second time in a row, so the next start will be clean\./);
+  assert.match(await runLink(page), /#w3\./, "the run is not lost");
+  await page.reload();
+  await page.locator("#app > .app").waitFor();
+  await becomes(() => clock(page), "0.000 s");
+  assert.equal(new URL(page.url()).hash, "");
+  assert.equal(await page.getByRole("button", { name: /^Go on with/ }).count(), 0);
+  await runs(page);
+  await page.getByRole("button", { name: /^Bring back First rumor, 9\.0 s/ }).waitFor();
+  // After the clean start, the count of crashes begins again.
+  await stop(page);
+  assert.doesNotMatch(await dialog(page).innerText(), /second time/);
 });
 
 test("stopped: running out of memory is reported as such", async ({ newPage }) => {
@@ -123,30 +139,6 @@ test("stopped: an exception thrown through the app is reported", async ({ newPag
   await button(page, "Start").dispatchEvent("click");
   await dialog(page).waitFor();
   assert.match(await report(page), /no room for a clock/);
-});
-
-test("stopped: after the second crash in a row the page starts clean", async ({ newPage }) => {
-  const page = await open(newPage, STOPS);
-  await run(page, "9s");
-  await becomes(async () => /^#w3/.test(new URL(page.url()).hash), true);
-  await stop(page);
-  assert.doesNotMatch(await dialog(page).innerText(), /second time/);
-  await press(page, "Reload with this run");
-  await page.locator("#app > .app").waitFor();
-  await becomes(() => clock(page), "9.000 s");
-  await stop(page);
-  assert.match(await dialog(page).innerText(), /This is the second time in a row, so the next start will be clean\./);
-  assert.match(await runLink(page), /#w3\./, "the run is not lost");
-  await page.reload();
-  await page.locator("#app > .app").waitFor();
-  await becomes(() => clock(page), "0.000 s");
-  assert.equal(new URL(page.url()).hash, "");
-  assert.equal(await page.getByRole("button", { name: /^Go on with/ }).count(), 0);
-  await runs(page);
-  await page.getByRole("button", { name: /^Bring back First rumor, 9\.0 s/ }).waitFor();
-  // After the clean start, the count of crashes begins again.
-  await stop(page);
-  assert.doesNotMatch(await dialog(page).innerText(), /second time/);
 });
 
 test("stopped: the dialog is accessible on a phone", async ({ newPage }) => {

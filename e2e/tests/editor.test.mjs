@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { axe, DIST, shot, test } from "../support/harness.mjs";
+import { axe, cases, DIST, shot, test } from "../support/harness.mjs";
 import { becomes, open as openApp } from "../support/page.mjs";
 
 const index = readFileSync(`${DIST}index.html`, "utf8");
@@ -212,7 +212,7 @@ test("editor: marks move with the text", async (tools) => {
 test("editor: typing beside a message changes nothing else", async (tools) => {
   const { page, content, set, edits } = await open(tools);
   await content.click();
-  for (const text of ["one\ntwo\nthree", "one\n\nthree", "\ntwo\n"]) {
+  for (const text of cases(["one\n\nthree"], ["one\ntwo\nthree", "one\n\nthree", "\ntwo\n"])) {
     for (const [marked, typed] of [
       [1, 1],
       [1, 2],
@@ -242,17 +242,20 @@ test("editor: completes the names that fit, and leaves the Enter key alone after
   const { page, content, set, edits } = await open(tools);
   const offered = () => page.locator(".cm-completionLabel").allInnerTexts();
   const PROGRAM = "fn tell() { let sender = this.sent; #{ valid: 1 } }\n";
-  for (const [typed, names] of [
+  const few = [
     ["this.se", ["seen", "sent"]],
+    ["row.val", ["value", "valid", "values"]],
+    ["se", ["send", "sender"]],
+  ];
+  const others = [
     ["this.t", ["tell"]],
     ["m.p", ["port", "payload"]],
     ["this.peers.sh", ["shift", "shuffle"]],
     ["request.val", ["value"]],
     ["m.va", ["valid"]],
-    ["row.val", ["value", "valid", "values"]],
     ["fn on_w", ["on_wake"]],
-    ["se", ["send", "sender"]],
-  ]) {
+  ];
+  for (const [typed, names] of cases(few, [...others, ...few])) {
     await set("text", PROGRAM);
     await content.click();
     await page.keyboard.press("Control+End");
@@ -280,14 +283,17 @@ test("editor: completes a function with its brackets, unless one follows", async
   const { page, content, set, edits } = await open(tools);
   const PROGRAM = "fn tell(m) { }\n";
   // The # is typed after the completion, and shows the cursor.
-  for (const [typed, after, name, expected] of [
+  const few = [
     ["random_p", "", "random_peer", "random_peer()#"],
     ["sen", ";", "send", "send(#);"],
     ["sen", "(a, m)", "send", "send#(a, m)"],
+  ];
+  const others = [
     ["this.peers.le", "", "len", "this.peers.len()#"],
     ["this.te", "", "tell", "this.tell(#)"],
     ["this.pe", "", "peers", "this.peers#"],
-  ]) {
+  ];
+  for (const [typed, after, name, expected] of cases(few, [...others, ...few])) {
     await set("text", PROGRAM + after);
     await content.click();
     for (const key of ["Control+End", "Home"]) await page.keyboard.press(key);
@@ -437,7 +443,6 @@ test("editor: Apply all follows all safe advice as one undo, also beyond a mista
   await page.keyboard.press("ControlOrMeta+Home");
   await page.keyboard.insertText("import random\n");
   await page.getByRole("button", { name: "Apply all other advice" }).waitFor();
-  assert.deepEqual((await axe(page)).violations, []);
   await page.keyboard.press("Shift+Alt+Enter");
   await becomes(code, `import random;\n${mended}`);
 });

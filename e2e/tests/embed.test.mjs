@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { pathToFileURL } from "node:url";
 import { run as runModule } from "../../package/run.mjs";
-import { axe, DIST, shot, test } from "../support/harness.mjs";
+import { axe, cases, DIST, shot, test } from "../support/harness.mjs";
 import { inspector } from "../support/accessibility.mjs";
 import { link } from "../support/links.mjs";
 import {
@@ -236,7 +236,10 @@ test("embed: each documented parameter is tested in a frame", () => {
   assert.deepEqual(new Set(tested), new Set(documented));
 });
 
-for (const [query, shown] of IN_A_FRAME) {
+/** The room, a lesson, and the places that have a field to focus. */
+const MAIN_FRAMES = IN_A_FRAME.filter(([query]) => /explore|lesson=ttl,|check|write/.test(query));
+
+for (const [query, shown] of cases(MAIN_FRAMES, IN_A_FRAME)) {
   test(`embed: ${query} works in a frame, and leaves the focus alone`, async (tools) => {
     const { page, frame, heard } = await course(tools, query);
     await frame.locator(shown).first().waitFor({ state: "attached" });
@@ -331,7 +334,7 @@ test("present: text is large, whole and light at 1280 x 720", async ({ newPage }
     assert.ok(height >= 250, `the stage is ${height} high`);
   };
   await look("five at the start");
-  for (const title of ["First rumor", "Fifty people"]) {
+  for (const title of cases(["Fifty people"], ["First rumor", "Fifty people"])) {
     if (title !== "First rumor") await scenario(page, title);
     await run(page, "9s");
     await must(page, "freeze 8002");

@@ -6,7 +6,7 @@ import { actions, becomes, button, caption, card, isPlaying, open, rest, run } f
 
 const labels = (page) => page.locator(".exchange .label").allTextContents();
 
-test("exchange: Step goes through a ping, and Try follows the failure", async ({ newPage }) => {
+test("exchange: Step goes through a ping, a label opens its link, and Try follows the failure", async ({ newPage }) => {
   const page = await open(newPage, { path: "?scenario=ping-ask-suspect" });
   assert.equal(await isPlaying(page), false);
   for (const sentence of [/^Ada pings Edsger/, /the link is cut/, /^Ada has no ack/]) {
@@ -19,6 +19,12 @@ test("exchange: Step goes through a ping, and Try follows the failure", async ({
   const ada = await page.locator("#disc-8001 .disc").boundingBox();
   assert.ok(Math.abs(ring.x + ring.width / 2 - ada.x - ada.width / 2) < 2, "the ring of her timer is around Ada");
   assert.deepEqual((await axe(page)).violations, []);
+
+  const { x, y, height } = await page.locator(".exchange .label", { hasText: "for me" }).first().boundingBox();
+  await page.mouse.click(x + 4, y + height / 2);
+  await becomes(() => actions(page).innerText(), /Message \d+, ada → grace/, "the far end of a label opens its link");
+  await page.keyboard.press("Escape");
+
   await page.keyboard.press(",");
   await becomes(() => caption(page), /the link is cut/);
 
@@ -54,16 +60,4 @@ test("exchange: late in a busy room, a click tells of its message and counts the
   await becomes(() => caption(page), /^At [\d.]+\ss \w+ sends “.+” to \w+\./);
   await run(page, "5s");
   await becomes(() => caption(page), /: this exchange has [1-9]\d messages/);
-});
-
-test("exchange: a click on the far end of a label opens its link, with the messages on it", async ({ newPage }) => {
-  const page = await open(newPage, { path: "?scenario=ping-ask-suspect" });
-  for (const sentence of [/^Ada pings Edsger/, /the link is cut/, /^Ada has no ack/]) {
-    await page.keyboard.press(".");
-    await becomes(() => caption(page), sentence);
-  }
-
-  const { x, y, height } = await page.locator(".exchange .label", { hasText: "for me" }).first().boundingBox();
-  await page.mouse.click(x + 4, y + height / 2);
-  await becomes(() => actions(page).innerText(), /Message \d+, ada → grace/);
 });

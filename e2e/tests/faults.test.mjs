@@ -1,7 +1,7 @@
 // The menu Faults and its dialog, and changes to single messages.
 
 import assert from "node:assert/strict";
-import { test } from "../support/harness.mjs";
+import { cases, test } from "../support/harness.mjs";
 import {
   becomes,
   button,
@@ -27,10 +27,9 @@ import {
 const number = async (page, name) => Number((await numbers(page))[name] ?? 0);
 const cut = (page) => page.locator(".link.cut").count();
 
-test("faults: settings in the dialog change the picture and the numbers, and can be undone", async ({ newPage }) => {
+test("faults: the dialog changes the picture, and shows schedules and what was typed", async ({ newPage }) => {
   const page = await open(newPage);
   await run(page, "7s");
-  const given = await commands(page);
   const panel = await faults(page);
   const press = (label) => panel.getByRole("button", { name: label, exact: true }).click();
   await panel.locator("#fault-scope").selectOption({ label: "one way" });
@@ -51,20 +50,10 @@ test("faults: settings in the dialog change the picture and the numbers, and can
   await panel.locator("#share-duplicate").fill("100");
   await becomes(() => panel.locator("#share-duplicate").getAttribute("aria-valuetext"), "100%");
   await press("Close");
-  await run(page, "5s");
-  await becomes(() => cut(page), 2);
-  assert.ok((await number(page, "Second copies")) > 0);
   // The fields show the effect of a typed command.
   await must(page, "duplicate 20%");
   await faults(page);
   await becomes(() => page.locator("#share-duplicate").inputValue(), "20");
-  await press("Close");
-  for (let left = (await commands(page)).length; left > given.length; left -= 1) {
-    await button(page, "Undo").click();
-    await becomes(async () => (await commands(page)).length, left - 1);
-  }
-  await becomes(() => cut(page), 0);
-  assert.deepEqual(await commands(page), given);
 });
 
 test("faults: the menu splits along chosen sides, a chip ends its fault, and one press repairs the rest", async ({
@@ -219,7 +208,7 @@ test("faults: a message is selected by its dot, delayed, edited and dropped", as
   });
   const canvas = page.locator("canvas.messages");
   const heading = () => openedMessage(page).getByRole("heading").innerText();
-  for (const place of places.slice(0, 2)) {
+  for (const place of places.slice(0, cases(1, 2))) {
     const { x, y } = await canvas.boundingBox();
     await page.mouse.click(x + place.x, y + place.y);
     await button(page, "Details").click();

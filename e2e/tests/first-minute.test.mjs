@@ -1,7 +1,7 @@
 // The home page's path through the first minute, and the stage of Present.
 
 import assert from "node:assert/strict";
-import { axe, shot, test } from "../support/harness.mjs";
+import { axe, cases, shot, test } from "../support/harness.mjs";
 import {
   act,
   becomes,
@@ -23,9 +23,11 @@ const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile:
 
 const title = (page) => page.getByRole("textbox", { name: "Your favourite book" });
 
-for (const [size, options] of Object.entries({ "on a laptop": {}, "on a phone": PHONE })) {
+const SIZES = { "on a laptop": {}, "on a phone": PHONE };
+
+for (const size of cases(["on a phone"], Object.keys(SIZES))) {
   test(`path: one strong button leads from a typed favourite to the crowd, ${size}`, async ({ newPage }) => {
-    const page = await open(newPage, { path: "", ...options });
+    const page = await open(newPage, { path: "", ...SIZES[size] });
     const next = async (label) => {
       await becomes(() => page.locator("button.primary:visible").allInnerTexts(), [label]);
       await shot(page, `path ${size} ${label}`);
@@ -176,11 +178,12 @@ test("stage: Escape closes what is open, and only then leaves", async ({ newPage
 });
 
 test("stage: five people sit in a round ring, beside two rows of cards", async ({ newPage }) => {
+  const page = await open(newPage, { path: "?present=1" });
   for (const viewport of [
     { width: 1280, height: 720 },
     { width: 1920, height: 1080 },
   ]) {
-    const page = await open(newPage, { path: "?present=1", viewport });
+    await page.setViewportSize(viewport);
     const isRound = () =>
       page.locator(".room g.node").evaluateAll((nodes) => {
         const places = nodes.map((node) => node.transform.baseVal[0].matrix);
@@ -192,13 +195,13 @@ test("stage: five people sit in a round ring, beside two rows of cards", async (
 
     await becomes(isRound, true);
     await becomes(rows, 2);
-    await page.close();
   }
 });
 
 test("path: a guest's own book spreads through the crowd from the start", async ({ newPage }) => {
   const page = await open(newPage, { path: "?crowd&book=Emma" });
   const sentence = () => page.locator(".crowd-path strong").innerText();
+  await page.getByRole("slider", { name: "Round", exact: true }).and(page.locator(":enabled")).press("End");
   await becomes(sentence, /have heard of Emma/);
   await title(page).fill("Kim");
   await button(page, "Spread it").click();

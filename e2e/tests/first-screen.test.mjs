@@ -1,7 +1,7 @@
 // The first screen: what a visitor sees without a click, and commands at every size.
 
 import assert from "node:assert/strict";
-import { test } from "../support/harness.mjs";
+import { cases, test } from "../support/harness.mjs";
 import {
   act,
   agreement,
@@ -43,7 +43,7 @@ test("first screen: First rumor runs, unless motion is reduced, below a headline
 });
 
 test("first screen: the commands for everyone are in sight, with their opposites", async ({ newPage }) => {
-  for (const path of ["?explore", "?present=1"]) {
+  for (const path of cases(["?explore"], ["?explore", "?present=1"])) {
     const page = await open(newPage, { path });
     await showMore(page);
     const where = () => page.locator(".room-actions > *").evaluateAll((all) => all.map((one) => one.offsetWidth));

@@ -50,9 +50,12 @@ test("homework: a teacher ticks puzzles and gets a link, or prints them", async 
 });
 
 test("homework: a student plays without a solution, and the wins come back with the name", async ({ newPage }) => {
-  const page = await open(newPage, { path: LINK, viewport: { width: 390, height: 664 } });
+  const init = () => Object.defineProperty(Navigator.prototype, "vendor", { value: "Apple Computer, Inc." });
+  const page = await open(newPage, { path: LINK, viewport: { width: 390, height: 664 }, init });
+  const notice = page.getByText("This browser deletes wins after seven days");
   const name = page.getByLabel("Your name or number");
   await name.pressSequentially("S 1042");
+  assert.equal(await notice.count(), 0, "Safari's seven days are named only once there is a win to lose");
   await page.getByRole("button", { name: "One pair of scissors" }).click();
   await page.reload();
   await button(page, "Hint").dblclick();
@@ -61,6 +64,7 @@ test("homework: a student plays without a solution, and the wins come back with 
   await look(page, "won");
 
   await button(page, "Back to the list").click();
+  await notice.waitFor();
   await page.goBack();
   await button(page, BRIDGE).waitFor();
   await page.goForward();
@@ -115,19 +119,6 @@ test("homework: without storage the page warns before play, and asks before a wi
   assert.equal(await asks(), false);
 });
 
-test("homework: Safari's seven days are named once there is a win to lose", async ({ newPage }) => {
-  const init = () => Object.defineProperty(Navigator.prototype, "vendor", { value: "Apple Computer, Inc." });
-  const page = await open(newPage, { path: LINK, init });
-  const notice = page.getByText("This browser deletes wins after seven days");
-  await button(page, "Download to hand in").waitFor();
-  assert.equal(await notice.count(), 0);
-
-  await begin(page);
-  await win(page);
-  await button(page, "Back to the list").click();
-  await notice.waitFor();
-});
-
 test("homework: marking has its own view, which takes a zip and leads back", async ({ newPage }) => {
   const page = await open(newPage, { path: LINK });
   assert.equal(await button(page, "Add files…").count(), 0);
@@ -140,7 +131,6 @@ test("homework: marking has its own view, which takes a zip and leads back", asy
   await chooser.setFiles(fileURLToPath(new URL("../../tests/data/homework/week-3.zip", import.meta.url)));
   await page.getByText("Left out 2 files from the course site").waitFor();
   assert.match(await page.locator("tbody").innerText(), /^s1042\s+1 of 2/);
-  await look(page, "zip");
 
   await button(page, "Back to the homework").click();
   await button(page, "Download to hand in").waitFor();

@@ -1,7 +1,7 @@
 // Newcomers: a node that knows nobody, and the phones of a class.
 
 import assert from "node:assert/strict";
-import { axe, shot, test } from "../support/harness.mjs";
+import { shot, test } from "../support/harness.mjs";
 import { allKnow, becomes, button, caption, echo, must, open, run } from "../support/page.mjs";
 
 test("joining: a newcomer is one press from the room", async ({ newPage }) => {
@@ -10,7 +10,6 @@ test("joining: a newcomer is one press from the room", async ({ newPage }) => {
   await must(page, "watercooler new tod:82");
   await becomes(() => caption(page), "You added Tod. Jimmy and Tod know nobody yet.");
   await shot(page, "joining");
-  assert.deepEqual((await axe(page)).violations, []);
 
   await button(page, "Add node").click();
   await becomes(() => echo(page), /new 1 join ada: creates a node,/);

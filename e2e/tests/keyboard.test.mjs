@@ -1,7 +1,7 @@
 // Keyboard: the order of Tab, the shortcuts, and the focus after each action.
 
 import assert from "node:assert/strict";
-import { test } from "../support/harness.mjs";
+import { cases, test } from "../support/harness.mjs";
 import {
   actions,
   becomes,
@@ -116,6 +116,7 @@ for (const [width, height] of [
     });
     assert.deepEqual(missed, []);
     // Shift+Tab goes back the same way.
+    if (!cases([360], [1280, 360]).includes(width)) return;
     const back = await walk(page, "Shift+Tab");
     assert.ok(back.length >= steps.length - 2, `${back.length} of ${steps.length}`);
   });
@@ -405,14 +406,16 @@ test("keyboard: the focus moves to the button that replaces a pressed one", asyn
   await press(playButton(page), /./);
 });
 
-test("keyboard: each toolbar is one stop, with arrow keys inside", async ({ newPage }) => {
+test("keyboard: a toolbar is one stop, with arrow keys inside", async ({ newPage }) => {
   const page = await open(newPage);
   await run(page, "3s");
   await card(page, "ada").locator(".card-name").click();
-  for (const [view, names] of [
+  const few = [["Room", ["Room", "Play and step"]]];
+  const all = [
     ["Room", ["Room", "View", "Page", "Play and step", "Rules", /^Commands on the timeline/]],
     ["Messages", ["View"]],
-  ]) {
+  ];
+  for (const [view, names] of cases(few, all)) {
     await page.getByRole("toolbar", { name: "View" }).getByRole("button", { name: view }).click();
     for (const name of names) {
       const bar = page.getByRole("toolbar", { name, exact: true });

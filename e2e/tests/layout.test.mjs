@@ -1,7 +1,7 @@
 // Layout: nothing overlaps, no text is cut off, and the controls never move.
 
 import assert from "node:assert/strict";
-import { shot, test } from "../support/harness.mjs";
+import { cases, shot, test } from "../support/harness.mjs";
 import {
   actions,
   becomes,
@@ -37,12 +37,16 @@ const tooSmall = (page) =>
       .map(([name, { width, height }]) => `${name} ${Math.round(width)} x ${Math.round(height)}`),
   );
 
-for (const [width, height, title, count] of [
-  [1280, 720, "First rumor", 5],
+const MAIN_ROOMS = [
   [1280, 720, "Fifty people", 50],
-  [800, 900, "Lossy room", 12],
   [360, 740, "First rumor", 5],
-]) {
+];
+const OTHER_ROOMS = [
+  [1280, 720, "First rumor", 5],
+  [800, 900, "Lossy room", 12],
+];
+
+for (const [width, height, title, count] of cases(MAIN_ROOMS, [...MAIN_ROOMS, ...OTHER_ROOMS])) {
   test(`layout: ${count} nodes in ${width} x ${height}`, async ({ newPage }) => {
     const page = await open(newPage, { viewport: { width, height } });
     if (title !== "First rumor") await scenario(page, title);
@@ -53,8 +57,7 @@ for (const [width, height, title, count] of [
     };
     await look("at the start");
     await run(page, title === "First rumor" ? "9s" : "3s");
-    await must(page, "freeze 8002");
-    await must(page, "kill 8003");
+    await must(page, "freeze 8002; kill 8003");
     await run(page, "2500ms");
     for (const room of ["Both", "Cards", "Picture"]) {
       await view(page, room);
@@ -96,10 +99,13 @@ const places = (page) =>
     );
   });
 
-for (const viewport of [
-  { width: 1280, height: 720 },
-  { width: 360, height: 740 },
-]) {
+for (const viewport of cases(
+  [{ width: 1280, height: 720 }],
+  [
+    { width: 1280, height: 720 },
+    { width: 360, height: 740 },
+  ],
+)) {
   test(`layout: the transport never moves, ${viewport.width} x ${viewport.height}`, async ({ newPage }) => {
     const page = await open(newPage, { viewport });
     const before = await places(page);
@@ -145,18 +151,26 @@ for (const viewport of [
   });
 }
 
-test("layout: captions are never cut off, at any size, beside the inspector too", async ({ newPage }) => {
+test("layout: captions are never cut off, in narrow and wide windows, beside the inspector too", async ({
+  newPage,
+}) => {
   const page = await open(newPage);
   const whole = async () => {
     for (const withInspector of [true, false]) {
       await toggleInspector(page);
       await becomes(() => page.locator(".inspector").count(), Number(withInspector));
-      for (const [width, height] of [
-        [360, 740],
-        [720, 900],
-        [1000, 720],
-        [1280, 720],
-      ]) {
+      for (const [width, height] of cases(
+        [
+          [360, 740],
+          [1000, 720],
+        ],
+        [
+          [360, 740],
+          [720, 900],
+          [1000, 720],
+          [1280, 720],
+        ],
+      )) {
         await page.setViewportSize({ width, height });
         assert.deepEqual(await faultsOfSight(page), [], `${width} px wide, inspector: ${withInspector}`);
       }
@@ -165,8 +179,7 @@ test("layout: captions are never cut off, at any size, beside the inspector too"
   await whole();
   await run(page, "until converged");
   await whole();
-  await must(page, "freeze grace");
-  await must(page, 'book ada "Middlemarch"');
+  await must(page, 'freeze grace; book ada "Middlemarch"');
   await run(page, "13s");
   await whole();
 });
@@ -227,12 +240,14 @@ test("layout: the picture fits after resizing, and no name covers another", asyn
     if (width >= 1280) assert.ok(high < 50, `the header is ${high} high`);
   }
 
-  // On a phone, names do not overlap in rooms of one to twelve.
+  // On a phone, names do not overlap in rooms of up to twelve.
   await page.setViewportSize({ width: 360, height: 900 });
   await scenario(page, "Empty room");
-  for (let count = 1; count <= 12; count += 1) {
-    await must(page, "new 1");
-    if (count === 1) await view(page, "Picture");
+  let count = 0;
+  for (const more of cases([8, 4], Array(12).fill(1))) {
+    await must(page, `new ${more}`);
+    if (count === 0) await view(page, "Picture");
+    count += more;
     await becomes(() => page.locator(".picture-room .node").count(), count);
     const names = await page.locator(".picture-room text.name").count();
     if (count <= 8) assert.equal(names, count, "every node in a small room has a visible name");

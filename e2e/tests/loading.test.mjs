@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliDecompressSync, constants, gunzipSync, gzipSync } from "node:zlib";
-import { axe, DIST, shot, test } from "../support/harness.mjs";
+import { axe, cases, DIST, shot, test } from "../support/harness.mjs";
 import { becomes, button, card, cards, must, open, view } from "../support/page.mjs";
 
 const WASM = /\.wasm$/;
@@ -265,10 +265,9 @@ const isStored = (page, site) => page.evaluate(async (url) => Boolean(await cach
 const programsAsked = (site) => site.asked.flatMap((path) => /\.(wasm|bin)$/.exec(path)?.[1] ?? []);
 
 test("loading: a first visit downloads one program once, also for offline use", async ({ newPage, serve }) => {
-  for (const [path, init, expected, ready] of [
-    ["", withGzipAsBrotli, "bin", "#app > .app"],
-    ["manual-gossip.html", undefined, "wasm", ".figure-parts"],
-  ]) {
+  const app = ["", withGzipAsBrotli, "bin", "#app > .app"];
+  const essay = ["manual-gossip.html", undefined, "wasm", ".figure-parts"];
+  for (const [path, init, expected, ready] of cases([app], [app, essay])) {
     const site = await serve([
       { match: /./, headers: { "cache-control": "no-store" } },
       { match: BROTLI, body: gzipSync(program(), { level: 1 }) },
@@ -287,9 +286,12 @@ test("loading: a first visit downloads one program once, also for offline use", 
   }
 });
 
-test("loading: the usual program follows any failure of its smaller copy", async ({ newPage, serve }) => {
+test("loading: the usual program follows a failure of its smaller copy", async ({ newPage, serve }) => {
   const short = gzipSync(program().subarray(0, 1e6));
-  for (const rule of [{ status: 404 }, WEB_PAGE, { body: short }, { body: short, cut: true }]) {
+  for (const rule of cases(
+    [{ body: short }],
+    [{ status: 404 }, WEB_PAGE, { body: short }, { body: short, cut: true }],
+  )) {
     const site = await serve([{ match: BROTLI, ...rule }]);
     const page = await newPage({ site, init: withGzipAsBrotli, allow: [/\.bin/] });
     await page.locator("#loading").waitFor({ state: "detached" });
@@ -298,7 +300,11 @@ test("loading: the usual program follows any failure of its smaller copy", async
 });
 
 test("loading: a sentence says what to do if the app cannot start", async ({ newPage, serve }) => {
-  for (const [what, rule, sentence] of failures()) {
+  const all = failures();
+  const few = all.filter(([what]) =>
+    ["no program", "a broken connection", "a page for its script", "no WebAssembly"].includes(what),
+  );
+  for (const [what, rule, sentence] of cases(few, all)) {
     const page = await newPage({ site: await serve([rule]), allow: [/./] });
     assert.match(await page.getByRole("alert").innerText(), sentence, what);
     assert.equal(await page.locator("progress").count(), 0, what);

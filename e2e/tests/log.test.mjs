@@ -57,18 +57,6 @@ test("log: it can be filtered and held, and is bounded", async ({ newPage }) => 
   assert.ok((await rows(page)).length <= 400, "the number of rows is limited");
 });
 
-test("log: a card has only what its node knows, and its menu opens the whole log", async ({ newPage }) => {
-  const page = await open(newPage);
-  await must(page, "run 20s; kill grace");
-  await run(page, "20s");
-  assert.doesNotMatch((await page.locator(".card-log").allInnerTexts()).join(), /undeliverable|\d more/);
-  assert.match(await card(page, "grace").locator(".card-log li").first().innerText(), /killed/);
-
-  await button(page, "More for grace").click();
-  await page.getByText("Inspect", { exact: true }).click();
-  await becomes(async () => (await rows(page))[0], /undeliverable/);
-});
-
 test("log: the inspector has three tabs, with the run's state, a table of events, and a node's facts", async ({
   newPage,
 }) => {

@@ -12,7 +12,7 @@
 import assert from "node:assert/strict";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { saveScreenshot, Skipped, test } from "../support/harness.mjs";
+import { cases, saveScreenshot, Skipped, test } from "../support/harness.mjs";
 import {
   becomes,
   fastEmptyRoom,
@@ -176,9 +176,9 @@ const LOOKS = [
 ];
 
 /**
- * Averages a picture over blocks, and finds the window with the most differences from a reference that was averaged before. Runs in a
- * separate page. Each block must lie between the darkest and the lightest neighbours of its counterpart, in both directions, so that
- * added and missing parts count equally.
+ * Averages a picture over blocks, and finds the window with the most differences from a reference that was averaged
+ * before. Runs in a page, and leaves it as it is. Each block must lie between the darkest and the lightest neighbours
+ * of its counterpart, in both directions, so that added and missing parts count equally.
  */
 const compare = (page, seen, kept) =>
   page.evaluate(
@@ -281,12 +281,12 @@ async function looks(page, name) {
 }
 
 /** Compares a page with its picture in looks/, or replaces the picture; returns where they differ, if they do. */
-async function difference(page, name, newPage) {
+async function difference(page, name) {
   const seen = await looks(page, name);
   const kept = here(`../looks/${name}.png`);
   assert.ok(process.env.BLESS || existsSync(kept), `looks/${name}.png is missing; 'make looks' creates it`);
   const before = process.env.BLESS ? undefined : readFileSync(kept).toString("base64");
-  const { small, most, where, differs } = await compare(await newPage({ path: null }), seen, before);
+  const { small, most, where, differs } = await compare(page, seen, before);
   if (process.env.BLESS) {
     mkdirSync(here("../looks/"), { recursive: true });
     writeFileSync(kept, Buffer.from(small, "base64"));
@@ -306,12 +306,16 @@ async function drawsTextAlike(newPage) {
     <p style="font: 13px ui-monospace, Menlo, Consolas, 'DejaVu Sans Mono', monospace">${line}</p>`);
   await page.evaluate(drawTextExactly);
   await page.evaluate(() => document.fonts.ready.then(() => {}));
-  return (await difference(page, "sample-of-text", newPage)) === undefined;
+  return (await difference(page, "sample-of-text")) === undefined;
 }
+
+/** CI leaves these out: other pictures have the same view, in another theme or with another number of nodes. */
+const VARIANTS = ["first-visit-dark", "first-rumor", "lanes-of-fifty-dark", "two-hundred-by-force"];
+const MAIN_LOOKS = LOOKS.filter(([name]) => !VARIANTS.includes(name));
 
 /** A promise, which tests that begin together share: they would otherwise write and read the same file at once. */
 let isComparable;
-for (const [name, options, arrange] of LOOKS) {
+for (const [name, options, arrange] of process.env.BLESS ? LOOKS : cases(MAIN_LOOKS, LOOKS)) {
   test(`looks: ${name}`, async ({ newPage }) => {
     isComparable ??= drawsTextAlike(newPage);
     if (!(await isComparable))
@@ -319,7 +323,7 @@ for (const [name, options, arrange] of LOOKS) {
     const page = await open(newPage, { reducedMotion: "reduce", init: drawTextExactly, ...options });
     await arrange(page);
     await rest(page);
-    const where = await difference(page, name, newPage);
+    const where = await difference(page, name);
     assert.ok(
       where === undefined,
       `the page looks different ${where}: see out/look-${name}-differs.png; if this is intended, run 'make looks'`,
@@ -351,7 +355,7 @@ test("comparing pictures: a missing mark is noticed", async ({ newPage }) => {
     "the same page gives the same picture",
   );
   const unseen = [];
-  for (const selector of selectors) {
+  for (const selector of cases([".sign-cut", ".stop.kill svg"], selectors)) {
     const one = await page.locator(selector).filter({ visible: true }).first().elementHandle();
     await one.evaluate((element) => {
       element.style.visibility = "hidden";
