@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { axe, test } from "../support/harness.mjs";
+import { axe, cases, test } from "../support/harness.mjs";
 import { becomes, helpMenu, must, open } from "../support/page.mjs";
 
 const RELEASED = "manual-43e500a515d53624.html";
@@ -33,17 +33,18 @@ test("manual: Help has the first steps and the keys, and leads to pages with the
 });
 
 test("manual: the search finds sections, and released addresses lead to theirs", async ({ newPage, site }) => {
+  const page = await newPage({ path: null });
   for (const [then, now] of [
     ["manual-homework.html", "manual-teachers.html#homework"],
     ["manual-settings.html#consul", "manual-known-settings.html#consul"],
     ["manual-lessons.html#fixes", "manual-authors.html#fixes"],
     ["manual-check.html#json", "manual-output.html#the-json-of-check"],
   ]) {
-    const visitor = await newPage({ path: then });
-    await visitor.waitForURL(site.url + now);
+    await page.goto(site.url + then, { waitUntil: "commit" });
+    await page.waitForURL(site.url + now);
   }
 
-  const page = await newPage({ path: `${RELEASED}#semantics-kill-and-restart` });
+  await page.goto(`${site.url}${RELEASED}#semantics-kill-and-restart`, { waitUntil: "commit" });
   await page.waitForURL(`${site.url}manual-semantics.html#kill-and-restart`);
 
   await find(page, "fingerpr", "Glossary › Fingerprint");
@@ -62,15 +63,13 @@ test("manual: the search finds sections, and released addresses lead to theirs",
 });
 
 test("manual: its pages are accessible, also dark and on a phone", async ({ newPage, site }) => {
-  for (const options of [{}, { colorScheme: "dark", viewport: { width: 360, height: 740 } }]) {
+  const all = ["manual", "manual-tour", "manual-commands", "manual-scripts", "manual-file-protocols-swim-rhai"];
+  for (const [options, few] of [
+    [{}, ["manual-tour"]],
+    [{ colorScheme: "dark", viewport: { width: 360, height: 740 } }, ["manual", "manual-commands"]],
+  ]) {
     const page = await newPage({ path: null, ...options });
-    for (const name of [
-      "manual",
-      "manual-tour",
-      "manual-commands",
-      "manual-scripts",
-      "manual-file-protocols-swim-rhai",
-    ]) {
+    for (const name of cases(few, all)) {
       await page.goto(`${site.url}${name}.html`);
       assert.deepEqual((await axe(page)).violations, [], name);
       assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), name);
@@ -135,9 +134,9 @@ const HOSTS = {
   ],
 };
 
-for (const [host, rules] of Object.entries(HOSTS)) {
+for (const host of cases(["Cloudflare Pages"], Object.keys(HOSTS))) {
   test(`manual: all of it opens without a connection on a host like ${host}`, async ({ newPage, serve }) => {
-    const site = await serve(rules);
+    const site = await serve(HOSTS[host]);
     const page = await open(newPage, { site, isKept: true, allow: [/ERR_CONNECTION_REFUSED|ERR_FAILED/] });
     await page.waitForFunction(() => navigator.serviceWorker.controller);
     await page.goto(`${site.url}manual.html`);

@@ -1,7 +1,7 @@
 // The size of the module's memory after a long session. This memory never shrinks.
 
 import assert from "node:assert/strict";
-import { test } from "../support/harness.mjs";
+import { cases, test } from "../support/harness.mjs";
 import { fastEmptyRoom, must, open, rest, run, scenario, seek, tab } from "../support/page.mjs";
 
 /** Returns the first number of a row of the table "Memory", in megabytes. */
@@ -20,7 +20,7 @@ test("memory: two hundred nodes need at most 176 MB, also after going back", asy
   await run(page, "25s");
   const held = await megabytes(page, "Used by the page");
   assert.ok(held <= 176, `${held} MB`);
-  for (const place of [990, 10, 700]) {
+  for (const place of cases([700], [990, 10, 700])) {
     await seek(page, place);
     await rest(page);
   }

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { readdirSync } from "node:fs";
-import { axe, saveScreenshot, shot, test } from "../support/harness.mjs";
+import { axe, cases, saveScreenshot, shot, test } from "../support/harness.mjs";
 import { becomes, button, choose, open, place } from "../support/page.mjs";
 import { playLesson, playPuzzle, press } from "../support/playing.mjs";
 import { faultsOfSight } from "../support/sight.mjs";
@@ -55,17 +55,17 @@ function looker(page, faults, mayScroll) {
 }
 
 for (const [kind, first, total, play] of [
-  ["lessons", "gossip", 9, playLesson],
-  ["real failures", "the-slow-accuser", count("scenarios/incidents"), playLesson],
-  ["puzzles", "bridge", count("lessons/puzzles"), playPuzzle],
+  ["lessons", "gossip", cases(1, 9), playLesson],
+  ["real failures", "the-slow-accuser", cases(2, count("scenarios/incidents")), playLesson],
+  ["puzzles", cases("late", "bridge"), cases(2, count("lessons/puzzles")), playPuzzle],
 ]) {
-  test(`phone: in all ${kind}, words and picture are in sight together`, async ({ newPage }) => {
+  test(`phone: in ${kind}, words and picture are in sight together`, async ({ newPage }) => {
     const page = await open(newPage, { path: `?lesson=${first}`, ...PHONE });
     const faults = [];
     const look = looker(page, faults, false);
 
     let played = 0;
-    for (; await openName(page); played += 1) await play(page, look);
+    for (; played < cases(total, Infinity) && (await openName(page)); played += 1) await play(page, look);
     assert.equal(faults.join("\n"), "");
     assert.equal(played, total);
   });
@@ -73,11 +73,8 @@ for (const [kind, first, total, play] of [
 
 test("phone: in a lower window the whole page scrolls, and the picture keeps its size", async ({ newPage }) => {
   const faults = [];
-  for (const [width, height] of [
-    [844, 340],
-    [640, 360],
-    [320, 256],
-  ]) {
+  const lowest = [320, 256];
+  for (const [width, height] of cases([lowest], [[844, 340], [640, 360], lowest])) {
     const page = await open(newPage, { path: "?lesson=ttl,late", ...PHONE, viewport: { width, height } });
     const look = looker(page, faults, true);
     await playLesson(page, look);

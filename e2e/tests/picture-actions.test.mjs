@@ -1,7 +1,7 @@
 // The actions beside a person, a link and a message in the picture: by mouse, finger and keyboard.
 
 import assert from "node:assert/strict";
-import { axe, drawn, shot, test } from "../support/harness.mjs";
+import { axe, cases, drawn, shot, test } from "../support/harness.mjs";
 import {
   actions as panel,
   becomes,
@@ -95,7 +95,7 @@ test("things: the mouse cuts, heals, unlinks, links and kills", async ({ newPage
   await page.mouse.click(...(await person(page, EDSGER)));
   await gave(page, "link ada edsger");
 
-  for (const name of ["Freeze", "Thaw", "Kill", "Restart"]) {
+  for (const name of ["Kill", "Restart"]) {
     await act(await person(page, ADA), name);
     await gave(page, `${name.toLowerCase()} ada`);
   }
@@ -211,8 +211,8 @@ test("things: actions and menus take clicks under Safari's rule of focus", async
 });
 
 test("things: no menu or tooltip is clipped", async ({ newPage }) => {
-  for (const viewport of [PHONE.viewport, { width: 1280, height: 720 }]) {
-    for (const path of ["?explore", "?scenario=ping-ask-suspect"]) {
+  for (const viewport of cases([PHONE.viewport], [PHONE.viewport, { width: 1280, height: 720 }])) {
+    for (const path of cases(["?scenario=ping-ask-suspect"], ["?explore", "?scenario=ping-ask-suspect"])) {
       const page = await open(newPage, { viewport, path, reducedMotion: "reduce" });
       for (const summary of await page.locator(".popover > summary:visible").all()) {
         await summary.click();

@@ -55,8 +55,7 @@ async function five(newPage, options) {
 async function crowd(newPage, count, options) {
   const page = await open(newPage, options);
   await fastEmptyRoom(page);
-  await must(page, "set gossip off");
-  await must(page, `new ${count}`);
+  await must(page, `set gossip off; new ${count}`);
   await view(page, "Picture");
   await becomes(() => page.locator(".picture.large .stand-in").count(), 1);
   await settled(page);

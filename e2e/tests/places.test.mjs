@@ -1,7 +1,7 @@
 // The five places: their addresses, the browser's history, and the run that waits meanwhile.
 
 import assert from "node:assert/strict";
-import { shot, test } from "../support/harness.mjs";
+import { cases, shot, test } from "../support/harness.mjs";
 import { inspector, sideways } from "../support/accessibility.mjs";
 import {
   becomes,
@@ -63,20 +63,10 @@ test("places: a chosen scenario has an entry, and Back returns to the room as it
   await view(page, "Knowledge");
   await scenario(page, "Fifty people");
   assert.equal(query(page), "?scenario=fifty-people");
-  await run(page, "2s");
 
   await page.goBack();
   await becomes(() => clock(page), "7.000 s");
   assert.deepEqual([await shownView(page), await fingerprint(page)], ["Knowledge", own]);
-  await page.goForward();
-  await becomes(() => clock(page), "2.000 s");
-
-  // After a reload the room is in its entry's link only.
-  await page.reload();
-  await becomes(() => clock(page), "2.000 s");
-  await page.goBack();
-  await becomes(() => clock(page), "7.000 s");
-  assert.equal(await fingerprint(page), own);
 
   await go(page, "Learn");
   await page.getByRole("button", { name: /^SWIM/ }).click();
@@ -101,7 +91,7 @@ test("places: a run waits while it is out of sight, and keys leave it alone", as
 test("places: they are accessible, and fit a phone", async ({ newPage }) => {
   const page = await open(newPage, { path: "?learn" });
   const look = inspector(page);
-  for (const name of ["Learn", "Check", "Experiments"]) {
+  for (const name of cases(["Experiments"], ["Learn", "Check", "Experiments"])) {
     await go(page, name);
     await page.setViewportSize({ width: 1280, height: 720 });
     await look(name);

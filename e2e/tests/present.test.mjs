@@ -1,7 +1,7 @@
 // The stage of Present, as a class sees it: what only a browser can tell.
 
 import assert from "node:assert/strict";
-import { test } from "../support/harness.mjs";
+import { cases, test } from "../support/harness.mjs";
 import {
   becomes,
   button,
@@ -89,15 +89,13 @@ test("stage: Space pauses a protocol that was chosen in Learn", async ({ newPage
   await becomes(() => isPlaying(page), !wasPlaying);
 });
 
-test("stage: a plan keeps its chart and its tables, and has the type of its lessons", async ({ newPage }) => {
+test("stage: a plan keeps the inset of its protocol, and has the type of its lessons", async ({ newPage }) => {
   const typeOf = (words) => words.evaluate((one) => getComputedStyle(one).fontSize);
-  for (const [protocol, inset] of [
-    ["averaging", ".answer-chart svg"],
-    ["anti-entropy", ".compared"],
-  ]) {
+  const insets = { averaging: ".answer-chart svg", "anti-entropy": ".compared" };
+  for (const protocol of cases(["averaging"], Object.keys(insets))) {
     const page = await open(newPage, { path: `?lesson=${protocol},ttl&present=1`, viewport: PROJECTOR });
     await page.keyboard.press("PageDown");
-    await page.locator(inset).waitFor();
+    await page.locator(insets[protocol]).waitFor();
     assert.ok((await page.locator("#scrubber").boundingBox()).width >= 250);
   }
 

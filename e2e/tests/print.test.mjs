@@ -1,7 +1,7 @@
 // Printing: everything shown, in light colours, without controls.
 
 import assert from "node:assert/strict";
-import { test } from "../support/harness.mjs";
+import { cases, test } from "../support/harness.mjs";
 import { button, card, help, open, run, tab, view as look } from "../support/page.mjs";
 
 /** Returns printed controls, and elements that hide a part of their content. */
@@ -32,12 +32,13 @@ const wrong = (page) =>
     return { pressed: pressed.map(named), clipped: clipped.map(named) };
   });
 
-test("print: every view is printed whole, light and without controls", async ({ newPage }) => {
+test("print: views are printed whole, light and without controls", async ({ newPage }) => {
   const page = await open(newPage);
   await run(page, "9s");
   await card(page, "ada").locator(".card-name").click();
   await tab(page, "Log");
-  for (const view of ["Both", "Cards", "Picture", "Knowledge", "Messages", "Spread", "Tree"]) {
+  const views = ["Both", "Cards", "Picture", "Knowledge", "Messages", "Spread", "Tree"];
+  for (const view of cases(["Both", "Messages"], views)) {
     await look(page, view);
     await page.emulateMedia({ media: "print" });
     assert.deepEqual(await wrong(page), { pressed: [], clipped: [] }, view);

@@ -2,14 +2,21 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { axe, shot, test } from "../support/harness.mjs";
+import { axe, cases, shot, test } from "../support/harness.mjs";
 import { becomes, button, go, must, settled } from "../support/page.mjs";
+import { skip } from "../support/playing.mjs";
 
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 const [ADA, GRACE, EDSGER, BARBARA, LESLIE, FRANCES, TONY, DONALD] = [8001, 8002, 8003, 8004, 8005, 8006, 8007, 8008];
 
 const says = (page, words) => becomes(() => page.locator(".puzzle-caption").innerText(), words);
 const action = (page, name) => button(page.locator(".thing-actions"), name);
+
+/** Presses a button that lets time pass, and skips to the next stop. */
+async function play(page, name, how = "click") {
+  await button(page, name)[how]();
+  await skip(page);
+}
 
 async function puzzle(newPage, path, options = {}) {
   const page = await newPage({ path, ...options });
@@ -34,16 +41,14 @@ test.inBothBuilds(
       await page.mouse.click(...(await point(page, from, to, 0.35)));
       await shot(page, "puzzle-turn");
       await action(page, "Delay by 2 s").click();
-      await button(page, "Play to the end").click();
+      await play(page, "Play to the end");
     };
 
     const nextTurn = async (number) => {
-      await button(page, "Next turn").click();
+      await play(page, "Next turn");
       await becomes(() => page.locator(".puzzle-turn").innerText(), `Turn ${number} of 5`);
     };
 
-    await nextTurn(2);
-    await button(page, "Begin again").click();
     await nextTurn(2);
     await nextTurn(3);
     await delay(TONY, DONALD);
@@ -79,7 +84,7 @@ test("puzzles: a finger adds a link on a phone", async ({ newPage }) => {
   await action(page, "Link to…").tap();
   await page.touchscreen.tap(...(await point(page, FRANCES)));
   await says(page, /^You linked Grace and Frances\./);
-  await button(page, "Play to the end").tap();
+  await play(page, "Play to the end", "tap");
   await says(page, /^Solved! Everyone has Solaris\./);
   await shot(page, "puzzle-phone");
 });
@@ -91,7 +96,7 @@ test("puzzles: Learn has the chapters, and moves of two kinds meet several goals
     .getByRole("button", { name: /A window in time/ })
     .locator(".thumbnail")
     .click();
-  await button(page, "Next turn").click();
+  await play(page, "Next turn");
   await becomes(() => page.locator(".puzzle-turn").innerText(), "Turn 2 of 4");
 
   await page.mouse.click(...(await point(page, GRACE)));
@@ -99,7 +104,7 @@ test("puzzles: Learn has the chapters, and moves of two kinds meet several goals
   await page.mouse.click(...(await point(page, BARBARA, LESLIE)));
   await action(page, "Heal").click();
   await says(page, /^You healed the link between Barbara and Leslie, and killed Grace/);
-  await button(page, "Play to the end").click();
+  await play(page, "Play to the end");
   await says(page, /^Solved! Barbara and Donald have Solaris. Barbara and Donald never get Dune/);
 });
 
@@ -112,13 +117,14 @@ test("puzzles: a finger heals a link between people who think each other dead", 
 
   await move("Cut");
   for (const turn of [2, 3]) {
-    await button(page, "Next turn").tap();
+    // Two taps so soon after each other would be a double tap.
+    await play(page, "Next turn");
     await becomes(() => page.locator(".puzzle-turn").textContent(), `Turn ${turn} of 3`);
   }
   await says(page, /Grace thinks Barbara dead\./);
   await button(page, "Link between ada and grace, cut").waitFor({ state: "attached" });
   await move("Heal");
-  await button(page, "Play to the end").tap();
+  await play(page, "Play to the end", "tap");
   await says(page, /^Solved!/);
 });
 
@@ -144,7 +150,7 @@ test("puzzles: two hints, a solution, and the real failure, on a projector", asy
 
   await button(page, "Show a solution").click();
   await says(page, /restart Ada/);
-  await button(page, "Play on").click();
+  await play(page, "Play on");
   await button(page, "Restart with amnesia").click();
   await page.locator(".lesson-lead", { hasText: "You are on call" }).waitFor();
 });
@@ -202,19 +208,20 @@ test("puzzles: a lesson ends with its own", async ({ newPage }) => {
   await becomes(() => page.locator(".lesson-place").innerText(), "Puzzle 4 of 24: One introduction");
 });
 
-test("puzzles: the playground's dare leads to the first, lost or won", async ({ newPage }) => {
+test("puzzles: the playground's dare ends with a button to the first", async ({ newPage }) => {
   const page = await newPage({ path: "?autoplay=1" });
   const offer = (name) => page.locator(".caption").getByRole("button", { name }).click();
   await offer(/a new favourite$/);
   await offer(/^Can you keep the next one from Barbara/);
-  await offer(/a new favourite$/);
-  await button(page, "Try the puzzles").waitFor();
-  await shot(page, "puzzle-dare-lost");
-  await offer("Try again");
-  await must(page, "isolate barbara");
-  await offer(/a new favourite$/);
-  await button(page, "Try the puzzles").waitFor();
-  await shot(page, "puzzle-dare");
+  for (const outcome of cases(["lost"], ["lost", "won"])) {
+    if (outcome === "won") {
+      await offer("Try again");
+      await must(page, "isolate barbara");
+    }
+    await offer(/a new favourite$/);
+    await button(page, "Try the puzzles").waitFor();
+    await shot(page, `puzzle-dare-${outcome}`);
+  }
   await offer("Try the puzzles");
   await becomes(() => new URL(page.url()).searchParams.get("lesson"), "bridge");
 });

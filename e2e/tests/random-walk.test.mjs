@@ -3,11 +3,11 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { openHeld, pass, release } from "../support/clock.mjs";
-import { drawn, test } from "../support/harness.mjs";
+import { cases, drawn, test } from "../support/harness.mjs";
 import { assertSound, becomes, cards, go, isPlaying, must, playButton, scenario } from "../support/page.mjs";
 
 const SEED = Number(process.env.SEED || 1);
-const STEPS = 400;
+const STEPS = cases(120, 400);
 
 /** Returns a reproducible random generator. */
 function dice(seed) {
@@ -194,7 +194,7 @@ test.inBothBuilds("random walk: commands, keys and clicks break nothing", async 
 
 test("random walk: its seed repeats it", async ({ newPage }) => {
   const outcome = async () => {
-    const { page, steps } = await walk(newPage, 60);
+    const { page, steps } = await walk(newPage, cases(15, 60));
     return [steps, await page.locator("#app").innerText()];
   };
   assert.deepEqual(await outcome(), await outcome());

@@ -1,8 +1,8 @@
 // Real failures: the symptom, the choice among fixes, and the story at the end.
 
 import assert from "node:assert/strict";
-import { axe, shot, test } from "../support/harness.mjs";
-import { becomes, button, focused, go, open } from "../support/page.mjs";
+import { axe, cases, shot, test } from "../support/harness.mjs";
+import { becomes, button, focused, open } from "../support/page.mjs";
 
 const next = (page) => page.locator(".lesson-steps .primary");
 const words = (page) => page.locator(".lesson-text").innerText();
@@ -23,9 +23,9 @@ const SIZES = {
   "on a projector": { path: "?lesson=published-into-a-void&present=1" },
 };
 
-for (const [where, options] of Object.entries(SIZES)) {
+for (const where of cases(["on a telephone"], Object.keys(SIZES))) {
   test(`fixes: Page Down runs all three, and ends with the story, ${where}`, async ({ newPage }) => {
-    const page = await newPage({ path: "?lesson=published-into-a-void", ...options });
+    const page = await newPage({ path: "?lesson=published-into-a-void", ...SIZES[where] });
     await page.locator("#app .lesson-panel").waitFor();
     await page.locator("#loading").waitFor({ state: "detached" });
     assert.match(await words(page), /^You are on call/);
@@ -54,8 +54,7 @@ for (const [where, options] of Object.entries(SIZES)) {
 }
 
 test("fixes: a show of hands, and a choice by keyboard", async ({ newPage }) => {
-  const page = await open(newPage);
-  await go(page, "Learn");
+  const page = await open(newPage, { path: "?learn" });
   await page.getByRole("button", { name: /^The slow accuser/ }).click();
   await becomes(() => words(page), /^You are on call/);
   for (const expected of [/^From now on/, /so far/, /think her dead/, /Which fix/]) await reach(page, expected);

@@ -1,7 +1,7 @@
 // Robustness: large rooms and missing storage.
 
 import assert from "node:assert/strict";
-import { test } from "../support/harness.mjs";
+import { cases, test } from "../support/harness.mjs";
 import {
   assertSound,
   becomes,
@@ -60,12 +60,13 @@ test("robust: the page responds while 1000 nodes gossip", async ({ newPage }) =>
   await becomes(() => cards(page).count(), 5);
 });
 
-test("robust: the page works with missing or unknown storage", async ({ newPage }) => {
-  for (const init of [
+test("robust: the page works with storage that it cannot use", async ({ newPage }) => {
+  const inits = [
     () => Object.defineProperty(window, "localStorage", { value: null }),
     () => localStorage.setItem("watercooler.display", '{"theme":"purple","text":-3'),
     () => localStorage.setItem("watercooler.display", '{"text":9000,"more":1}'),
-  ]) {
+  ];
+  for (const init of cases(inits.slice(-1), inits)) {
     const page = await open(newPage, { init });
     await help(page, "Display");
     await page.getByLabel("Colours").selectOption("dark");

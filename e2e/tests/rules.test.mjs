@@ -1,7 +1,7 @@
 // Flooding's rules as switches: open under the picture, or folded to their heading.
 
 import assert from "node:assert/strict";
-import { axe, test } from "../support/harness.mjs";
+import { axe, cases, test } from "../support/harness.mjs";
 import { becomes, button, caption, open, run } from "../support/page.mjs";
 
 const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
@@ -35,10 +35,12 @@ test("rules: they switch by mouse and keys, stage their case, and have the round
   await gave(page, "set peers 0");
 });
 
-for (const [where, options, before] of [
+const FOLDED = [
   ["on a phone", PHONE, () => {}],
   ["under Present", {}, (page) => button(page, "Present").click()],
-]) {
+];
+
+for (const [where, options, before] of cases(FOLDED.slice(0, 1), FOLDED)) {
   test(`rules: ${where}, the last switch and its caption are in sight together`, async ({ newPage }) => {
     const page = await open(newPage, options);
     await before(page);

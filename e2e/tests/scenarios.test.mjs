@@ -2,19 +2,19 @@
 
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
-import { test } from "../support/harness.mjs";
+import { cases, test } from "../support/harness.mjs";
 import { assertSound, becomes, fingerprint, isPlaying, menu, must, open, scenario } from "../support/page.mjs";
 
 const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
 const titleOf = (text) => text.split("\n")[0].replace(/^#\s*/, "");
 const scenarios = readdirSync(new URL("../../scenarios/", import.meta.url)).filter((name) => name.endsWith(".txt"));
 
-test("scenarios: all are offered, and two have the fingerprints of tests/fingerprints.rs", async ({ newPage }) => {
+test("scenarios: all are offered, and a sample has the fingerprints of tests/fingerprints.rs", async ({ newPage }) => {
   const page = await open(newPage);
   const offered = await (await menu(page, "Run")).locator(".scenario > span").allTextContents();
   assert.deepEqual(offered.toSorted(), scenarios.map((name) => titleOf(read(`scenarios/${name}`))).toSorted());
   const pinned = read("tests/fingerprints.rs");
-  for (const name of ["the-florida-assignment", "lossy-room"]) {
+  for (const name of cases(["lossy-room"], ["the-florida-assignment", "lossy-room"])) {
     const text = read(`scenarios/${name}.txt`);
     await scenario(page, titleOf(text));
     for (const line of text.split("\n").filter((line) => line.startsWith("run "))) {

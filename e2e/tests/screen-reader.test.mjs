@@ -1,7 +1,7 @@
 // What a screen reader finds and is told in lessons and puzzles.
 
 import assert from "node:assert/strict";
-import { drawn, test } from "../support/harness.mjs";
+import { cases, drawn, test } from "../support/harness.mjs";
 import { becomes, button, card, focused, open } from "../support/page.mjs";
 
 /** Sends the events that Chromium makes of a screen reader's "activate". */
@@ -97,7 +97,7 @@ test("screen reader: links have a contrast of 3 to 1, for those who see a little
     return links.length > 0 && Math.min(...contrasts) >= 3;
   };
 
-  for (const path of ["?explore", "?lesson=narrow", "?lesson=ttl"]) {
+  for (const path of cases(["?explore", "?lesson=ttl"], ["?explore", "?lesson=narrow", "?lesson=ttl"])) {
     const page = await open(newPage, { path });
     for (const colorScheme of ["light", "dark"]) {
       await page.emulateMedia({ colorScheme });

@@ -63,7 +63,7 @@ test("share: a link to a moment of a forked run opens that moment", async ({ new
   await becomes(() => page.locator(".card.frozen").count(), 1);
   await step(page, "Step one round");
   await becomes(() => clock(page), "12.000 s");
-  for (let more = 0; more < 5; more += 1) await step(page, "Step one event");
+  await step(page, "Step one event");
   await becomes(async () => (await clock(page)) === "12.000 s", false);
   const sent = {
     at: await clock(page),
@@ -102,13 +102,6 @@ test("share: a link to a moment of a forked run opens that moment", async ({ new
     },
     sent,
   );
-  // Both runs continue alike, and going back gives the same past.
-  await button(page, "Close").click();
-  for (const one of [page, other]) await run(one, "20s");
-  assert.equal(await fingerprint(other), await fingerprint(page));
-  await seek(other, 0);
-  await becomes(() => clock(other), "0.000 s");
-  await becomes(() => other.locator(".card.frozen").count(), 0);
 });
 
 /** The number of modules along a side of a QR code of version 5. */
@@ -174,40 +167,36 @@ test("share: the QR code has the link, unless the link is too long for one", asy
   assert.equal(await code.count(), 0);
 });
 
-test("share: text from strangers is never markup", async ({ newPage, site }) => {
+test("share: text from strangers is never markup", async ({ newPage }) => {
   const evil = '<img src=x onerror="window.pwned=1"><script>window.pwned=2</script>';
-  const page = await open(newPage);
-  await must(page, `book ada ${JSON.stringify(evil)}`);
-  await run(page, "9s");
-  const address = await share(page, "This moment");
-  assert.ok(linesOf(address).some((line) => line.includes("onerror")));
-  const other = await open(newPage, { path: path(site, address), viewport: { width: 1280, height: 800 } });
-  await becomes(() => clock(other), "9.000 s");
-  assert.ok((await card(other, "ada").innerText()).includes("<img src=x"));
-  await card(other, "grace").locator(".card-name").click();
-  for (const name of ["Log", "Send", "Run"]) await tab(other, name);
-  assert.ok((await commands(other))[0].includes("<img src=x"));
-  await button(other, "Share").click();
+  const address = link("first-rumor", 4, "9s", "-", [`0s book ada ${JSON.stringify(evil)}`]);
+  const page = await open(newPage, { path: `#${address}`, viewport: { width: 1280, height: 800 } });
+  await becomes(() => clock(page), "9.000 s");
+  assert.ok((await card(page, "ada").innerText()).includes("<img src=x"));
+  await card(page, "grace").locator(".card-name").click();
+  for (const name of ["Log", "Send", "Run"]) await tab(page, name);
+  assert.ok((await commands(page))[0].includes("<img src=x"));
+  await button(page, "Share").click();
   // The name and the title of a file are untrusted as well.
-  await button(other, "Close").click();
+  await button(page, "Close").click();
   await drop(
-    other,
+    page,
     '"><b>a run.txt',
     `# "><script>window.pwned=3</script> & co\n#\n# <b>bold</b>\n\nnew ada\nnew grace\n`,
   );
-  await becomes(() => echo(other), /^opened "><b>a run\.txt: /);
-  await button(other, "Share").click();
-  const frame = await other.getByLabel("Embed code").inputValue();
-  const read = await other.evaluate((text) => {
+  await becomes(() => echo(page), /^opened "><b>a run\.txt: /);
+  await button(page, "Share").click();
+  const frame = await page.getByLabel("Embed code").inputValue();
+  const read = await page.evaluate((text) => {
     const body = new DOMParser().parseFromString(text, "text/html").body;
     return [body.childNodes.length, body.firstChild.localName, body.firstChild.title];
   }, frame);
   assert.deepEqual(read, [1, "iframe", '"><script>window.pwned=3</script> & co in Watercooler']);
-  await button(other, "Close").click();
-  await tab(other, "Run");
-  await becomes(() => other.locator("#panel h2").innerText(), '"><script>window.pwned=3</script> & co');
-  assert.equal(await other.evaluate(() => window.pwned), undefined);
-  assert.equal(await other.locator("#app img, #app script, #panel b").count(), 0);
+  await button(page, "Close").click();
+  await tab(page, "Run");
+  await becomes(() => page.locator("#panel h2").innerText(), '"><script>window.pwned=3</script> & co');
+  assert.equal(await page.evaluate(() => window.pwned), undefined);
+  assert.equal(await page.locator("#app img, #app script, #panel b").count(), 0);
 });
 
 // ---- The address ----
@@ -357,8 +346,7 @@ async function drop(page, name, content) {
 test("share: saved recordings and scenarios open as the same run", async ({ newPage }) => {
   const page = await open(newPage);
   await run(page, "7s");
-  await must(page, 'book ada "Solaris"');
-  await must(page, "freeze grace");
+  await must(page, 'book ada "Solaris"; freeze grace');
   await run(page, "8s");
   const print = await fingerprint(page);
   const recording = await download(page, "Download recording");

@@ -61,8 +61,26 @@ async function drag(page, from, to) {
   await page.mouse.up();
 }
 
-test("lanes: a range is selected by dragging, keys and the wheel, and filters the log", async ({ newPage }) => {
+test("lanes: a range is selected by dragging, keys and the wheel, is marked on the strip, and filters the log", async ({
+  newPage,
+}) => {
   const page = await lanes(newPage);
+  assert.equal(await page.locator(".stretch").count(), 0, "the whole run is shown");
+  await show(page, "last 3 s");
+  await becomes(() => stretch(page), [6, 9]);
+  const [strip, part] = [await page.locator(".strip").boundingBox(), await page.locator(".stretch").boundingBox()];
+  assert.ok(
+    Math.abs(part.x - strip.x - (strip.width * 2) / 3) <= 1 && Math.abs(part.width - strip.width / 3) <= 1,
+    JSON.stringify({ strip, part }),
+  );
+
+  // The diagram has its own chip for a range.
+  await show(page, "whole run");
+  await drawing(page).press("+");
+  await becomes(() => stretch(page), [4.5, 9]);
+  await page.locator("#stage .chip.range").click();
+  await becomes(() => stretch(page), [0, 9]);
+
   await tab(page, "Log");
   await becomes(async () => (await times(page)).length > 20, true);
   const all = (await times(page)).length;
@@ -117,27 +135,6 @@ test("lanes: a range is selected by dragging, keys and the wheel, and filters th
     .locator(".lane-now")
     .evaluate((line) => line.x1.baseVal.value / line.ownerSVGElement.width.baseVal.value);
   assert.ok(Math.abs(now - 1 / 3) < 0.01, `${now}`);
-});
-
-test("lanes: the strip marks the part of the run that the diagram shows, and a chip ends a range", async ({
-  newPage,
-}) => {
-  const page = await lanes(newPage);
-  assert.equal(await page.locator(".stretch").count(), 0, "the whole run is shown");
-  await show(page, "last 3 s");
-  await becomes(() => stretch(page), [6, 9]);
-  const [strip, part] = [await page.locator(".strip").boundingBox(), await page.locator(".stretch").boundingBox()];
-  assert.ok(
-    Math.abs(part.x - strip.x - (strip.width * 2) / 3) <= 1 && Math.abs(part.width - strip.width / 3) <= 1,
-    JSON.stringify({ strip, part }),
-  );
-
-  // The diagram has its own chip for a range.
-  await show(page, "whole run");
-  await drawing(page).press("+");
-  await becomes(() => stretch(page), [4.5, 9]);
-  await page.locator("#stage .chip.range").click();
-  await becomes(() => stretch(page), [0, 9]);
 });
 
 test("lanes: a name selects its lane, and the menu pins it, steps, saves and shows a table", async ({ newPage }) => {

@@ -51,8 +51,7 @@ test.inBothBuilds(
     const page = await open(newPage);
     await fastEmptyRoom(page);
     // A grid in which a single rumor is the only traffic.
-    for (const said of ["set gossip off", "set peers 0", "set topology grid", "new 25", `send 8001 ${RUMOR}`])
-      await must(page, said);
+    await must(page, `set gossip off; set peers 0; set topology grid; new 25; send 8001 ${RUMOR}`);
     await run(page, "2s");
     await rumorCurves(page);
     await becomes(() => page.locator(".cursor.cross").count(), 0);
@@ -130,8 +129,7 @@ test("curves: runs with other seeds can be stopped, and disappear when the run c
 test("curves: each protocol has its own charts", async ({ newPage }) => {
   const page = await open(newPage);
   await fastEmptyRoom(page);
-  for (const said of ["set topology complete", "set gossip 1s", "protocol mail over phi threshold 4", "new 10"])
-    await must(page, said);
+  await must(page, "set topology complete; set gossip 1s; protocol mail over phi threshold 4; new 10");
   await run(page, "10s");
   await must(page, "kill 8003");
   await run(page, "20s");
@@ -141,8 +139,7 @@ test("curves: each protocol has its own charts", async ({ newPage }) => {
     ["Failure detection", "Suspicion level", "Agreement", "Messages", "Load per node", "Measures"],
   );
   await fastEmptyRoom(page);
-  for (const said of ["set topology regular 5", "set gossip 1s", "protocol plumtree over hyparview", "new 40"])
-    await must(page, said);
+  await must(page, "set topology regular 5; set gossip 1s; protocol plumtree over hyparview; new 40");
   await run(page, "10s");
   await choose(page, "Following", "Everything at once");
   await rest(page);
@@ -157,7 +154,7 @@ test("tree: it follows the pointer and keys, has a table, and shows whole names 
 }) => {
   const page = await open(newPage);
   await fastEmptyRoom(page);
-  for (const said of [
+  const lines = [
     "set gossip off",
     "set peers 0",
     "latency 100ms",
@@ -167,8 +164,8 @@ test("tree: it follows the pointer and keys, has a table, and shows whole names 
     "link 81 82",
     "link 82 83",
     `send 81 ${RUMOR}`,
-  ])
-    await must(page, said);
+  ];
+  await must(page, lines.join("; "));
   await run(page, "2s");
   await view(page, "Tree");
   const named = () =>

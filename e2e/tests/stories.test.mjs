@@ -1,7 +1,7 @@
 // What a protocol's story needs of the screen: its cost, its links, and the words that say what the page is.
 
 import assert from "node:assert/strict";
-import { shot, test } from "../support/harness.mjs";
+import { cases, shot, test } from "../support/harness.mjs";
 import { becomes, button, go, must, open, rest } from "../support/page.mjs";
 
 const LAPTOP = { width: 1280, height: 720 };
@@ -19,10 +19,11 @@ async function under(newPage, protocol) {
 }
 
 test("stories: the chosen protocol's cost is in sight beside its result", async ({ newPage }) => {
-  for (const [name, protocol, cost] of [
+  const costs = [
     ["crdt", /^CRDT/, /^1\.\d messages\/s$/],
     ["cyclon", /^Cyclon/, /^[45]\.\d own messages\/s$/],
-  ]) {
+  ];
+  for (const [name, protocol, cost] of cases(costs.slice(0, 1), costs)) {
     const page = await under(newPage, protocol);
     await becomes(() => page.locator(".sent-so-far").innerText(), cost);
     const [meter, figure] = await Promise.all([".figures", ".sent-so-far"].map((it) => page.locator(it).boundingBox()));

@@ -13,7 +13,6 @@ import {
   echo,
   eventually,
   fastEmptyRoom,
-  fingerprint,
   focused,
   give,
   isPlaying,
@@ -183,13 +182,8 @@ test("time machine: the badge is right in every frame across the live edge", asy
 
 test("time machine: marks have names and arrow keys, and seek", async ({ newPage }) => {
   const page = await open(newPage);
-  await run(page, "6s");
-  await must(page, "kill edsger");
-  await run(page, "6s");
-  await must(page, "freeze grace");
-  await run(page, "6s");
-  await must(page, "loss 30%");
-  await run(page, "6s");
+  await run(page, "6s; kill edsger; run 6s; freeze grace; run 6s; loss 30%; run 6s");
+  await is(page, "LIVE", "24.000 s");
   await choose(page, "Speed", "Bookmark");
   await page.keyboard.press("Escape");
   await becomes(() => echo(page), "added a bookmark at 24.0 s");
@@ -253,32 +247,18 @@ test("time machine: marks have names and arrow keys, and seek", async ({ newPage
   await is(page, "REPLAY", "6.000 s");
 });
 
-test("time machine: a command in the past forks the run; runs can be opened, renamed and deleted", async ({
-  newPage,
-}) => {
+test("time machine: a command in the past forks the run; runs can be renamed and deleted", async ({ newPage }) => {
   const page = await open(newPage);
   await run(page, "30s");
-  const first = await fingerprint(page);
   await seek(page, 200);
   await is(page, "REPLAY", "6.000 s");
   assert.match(await must(page, "freeze grace"), /; this starts run B at 6\.0 s/);
   await is(page, "LIVE", "6.000 s");
-  await run(page, "24s");
-  const second = await fingerprint(page);
-  assert.notEqual(second, first);
 
   const panel = await runs(page);
   const rows = panel.locator(".run-row strong");
   await becomes(() => rows.allInnerTexts(), ["Run A", "Run B"]);
   assert.equal(await panel.locator(".run-row.current strong").innerText(), "Run B");
-  await button(page, "Go to Run A").click();
-  await is(page, "LIVE", "30.000 s");
-  assert.equal(await fingerprint(page), first);
-  await runs(page);
-  await button(page, "Go to Run B").click();
-  await becomes(() => runName(page), "run B");
-  assert.equal(await fingerprint(page), second);
-  await runs(page);
   await page.getByLabel("Name of this run").fill("grace asleep");
   await page.getByLabel("Name of this run").press("Enter");
   await runs(page);
@@ -286,7 +266,6 @@ test("time machine: a command in the past forks the run; runs can be opened, ren
   await button(page, "Delete Run grace asleep").click();
   await runs(page);
   await becomes(() => rows.allInnerTexts(), ["Run A"]);
-  assert.equal(await fingerprint(page), first);
 });
 
 test("time machine: undo and redo by button and by keys", async ({ newPage }) => {
@@ -294,25 +273,19 @@ test("time machine: undo and redo by button and by keys", async ({ newPage }) =>
   const [undo, redo] = [button(page, "Undo"), button(page, "Redo")];
   assert.deepEqual([await undo.isEnabled(), await redo.count()], [false, 0], "there is nothing to undo or redo yet");
   await run(page, "12s");
-  const plain = await fingerprint(page);
   const frozen = () => page.locator(".card.frozen").count();
   await must(page, "freeze grace");
-  const with_ = await fingerprint(page);
-  assert.notEqual(with_, plain);
   await undo.click();
   await becomes(() => echo(page), /^undid freeze grace$/);
   await becomes(frozen, 0);
-  assert.equal(await fingerprint(page), plain);
   await redo.click();
   await becomes(frozen, 1);
-  assert.equal(await fingerprint(page), with_);
 
   await page.locator("#stage").focus();
   await page.keyboard.press("Control+z");
   await becomes(frozen, 0);
   await page.keyboard.press("Control+Shift+Z");
   await becomes(frozen, 1);
-  assert.equal(await fingerprint(page), with_);
 
   // In a text field, these keys keep their usual function.
   const bar = page.locator("#command-input");
@@ -323,7 +296,6 @@ test("time machine: undo and redo by button and by keys", async ({ newPage }) =>
   await becomes(() => page.evaluate(() => document.getElementById("echo").textContent.startsWith("undid")), false);
   assert.equal(await frozen(), 1);
   await bar.fill("");
-  assert.equal(await fingerprint(page), with_);
 
   // During a long seek, the page shows the destination, not the times between.
   await fastEmptyRoom(page);

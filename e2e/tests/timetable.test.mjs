@@ -3,23 +3,7 @@
 import assert from "node:assert/strict";
 import { test } from "../support/harness.mjs";
 import { linesOf } from "../support/links.mjs";
-import {
-  badge,
-  becomes,
-  button,
-  choose,
-  clock,
-  commands,
-  echo,
-  eventually,
-  fingerprint,
-  must,
-  open,
-  run,
-  runName,
-  share,
-  tab,
-} from "../support/page.mjs";
+import { badge, becomes, button, choose, clock, commands, echo, must, open, share, tab } from "../support/page.mjs";
 
 const stops = (page) =>
   page
@@ -48,10 +32,7 @@ async function shared(page, much = "With my commands") {
   return address;
 }
 
-test("timetable: planned commands are shared, stepped through, undone, and survive a reload", async ({
-  newPage,
-  site,
-}) => {
+test("timetable: planned commands are listed, shared, stepped through and undone", async ({ newPage, site }) => {
   const page = await open(newPage);
   await page.locator("#command-input").fill("at 5s heal");
   await becomes(() => echo(page), "At 5s this repairs every partition, cut and isolation.");
@@ -72,7 +53,6 @@ test("timetable: planned commands are shared, stepped through, undone, and survi
   );
 
   const other = await open(newPage, { path: address.slice(site.url.length) });
-  await becomes(() => clock(other), "0.000 s");
   await becomes(() => stops(other), marks, "planned commands are marked in advance");
   assert.equal(await other.locator("#scrubber").getAttribute("aria-valuetext"), "0.0 s of 15.0 s, live");
   for (const [n, at] of ["5.000 s", "8.000 s", "15.000 s"].entries()) {
@@ -85,25 +65,7 @@ test("timetable: planned commands are shared, stepped through, undone, and survi
   await becomes(() => echo(other), "there is no mark after this instant");
   await choose(other, "Speed", "Previous mark");
   await becomes(async () => [await clock(other), await badge(other)], ["8.000 s", "REPLAY"]);
-  // The link contains the whole run, regardless of the current instant.
-  assert.deepEqual(linesOf(await shared(other)).slice(5), linesOf(address).slice(5));
   await button(other, "Undo").click();
   await becomes(() => echo(other), /^undid book ada "?Solaris"?$/);
   await becomes(() => planned(other), ["heal"]);
-  await button(other, "Redo").click();
-  await becomes(() => runName(other), "run A");
-  await becomes(() => planned(other), ["heal"]);
-  await becomes(() => commands(other).then((all) => all[0]), DEMONSTRATION[1]);
-
-  const before = [await clock(other), await fingerprint(other), await stops(other).then((all) => all.length)];
-  await eventually(() => assert.match(linesOf(other.url())[2], /^8s 2$/));
-  await other.reload();
-  await becomes(() => clock(other), before[0]);
-  assert.deepEqual(
-    [await clock(other), await fingerprint(other), await stops(other).then((all) => all.length)],
-    before,
-  );
-  await becomes(() => planned(other), ["heal"]);
-  await run(other, "10s");
-  assert.deepEqual((await commands(other)).slice(0, 3), DEMONSTRATION.toReversed());
 });

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { test } from "../support/harness.mjs";
+import { cases, test } from "../support/harness.mjs";
 import { becomes, card, eventually, must, open, run } from "../support/page.mjs";
 import { skip } from "../support/playing.mjs";
 
@@ -58,11 +58,9 @@ async function twins(newPage, path, part) {
 
 test("translation: the home page shows the same facts, and keeps its names and books", async ({ newPage }) => {
   const { both, translated } = await twins(newPage, "?explore", "main, .standing");
+  const joins = ["new jimmy:81", "new tod:82 join ada", "link jimmy tod"];
   for (const line of [
-    "new jimmy:81",
-    "new tod:82 join ada",
-    "link jimmy tod",
-    "freeze grace",
+    ...cases(["new tod:82 join ada"], [...joins, "freeze grace"]),
     "kill leslie",
     'book ada "Emma"',
   ]) {
@@ -74,8 +72,9 @@ test("translation: the home page shows the same facts, and keeps its names and b
   await becomes(() => translated.locator(".caption p").innerText(), /^Ada NOW LIKES Emma/);
 });
 
-test("translation: the short plan shows the same facts at every stop", async ({ newPage }) => {
-  const { both, translated } = await twins(newPage, "?lesson=gossip,bridge,the-blast-amplifier", ".lesson main");
+test("translation: a short plan shows the same facts at every stop", async ({ newPage }) => {
+  const plan = cases("gossip,bridge", "gossip,bridge,the-blast-amplifier");
+  const { both, translated } = await twins(newPage, `?lesson=${plan}`, ".lesson main");
   while (await translated.locator(".lesson").count()) {
     await both(async (page) => {
       await page.keyboard.press("PageDown");

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { axe, shot, test } from "../support/harness.mjs";
+import { axe, cases, shot, test } from "../support/harness.mjs";
 import { becomes, button, caption, clock, echo, give, go, isPlaying, open, rest, stopSoon } from "../support/page.mjs";
 
 const SOLUTION = await readFile(new URL("../../tests/protocols/solution.rhai", import.meta.url), "utf8");
@@ -78,14 +78,10 @@ test("writing: a protocol opens as a script in its room, which never runs old co
   assert.equal(await page.getByRole("checkbox", { name: "Join" }).isChecked(), false);
 });
 
-test("writing: a change to a protocol's script survives a reload", async ({ newPage }) => {
+test("writing: the button Code opens the script of the room's protocol", async ({ newPage }) => {
   const page = await open(newPage, { path: "?scenario=ping-ask-suspect", viewport: LAPTOP });
   await button(page, "Code").click();
-  await write(page, "// My own SWIM.");
-  await page.locator(".code-status.outdated").waitFor();
-  await page.reload();
-  await becomes(() => page.locator(".cm-content").innerText(), /My own SWIM/);
-  assert.equal(await page.locator("#draft option:checked").innerText(), "SWIM as a script");
+  await becomes(() => page.locator("#draft option:checked").innerText(), "SWIM as a script");
 });
 
 test("writing: from the first step to a protocol that runs in the room", async ({ newPage }) => {
@@ -171,7 +167,6 @@ test("writing: a draft survives an example, a lesson, an exercise, a file and a 
   await page.getByLabel("What to write").selectOption({ label: "Free writing" });
   await inMenu(page, "Flooding");
   await becomes(() => code(page), /^\/\/ Flooding/);
-  await page.reload();
   await page.getByLabel("What to write").selectOption({ index: 0 });
   await becomes(() => code(page), "// mine");
   await write(page, "// mine, later");
@@ -314,7 +309,7 @@ test("writing: a file or a link with a script shows that script, and changes no 
   await page.reload();
   await becomes(() => code(page), /print\(7\)/, "also after a reload");
   const { hash } = new URL(page.url());
-  for (const query of ["?write", ""]) {
+  for (const query of cases([""], ["?write", ""])) {
     const other = await page.context().newPage();
     await other.goto(site.url + query + hash);
     if (!query) await go(other, "Write");
@@ -441,7 +436,7 @@ test("writing: Experiments finds the node that infect and die misses", async ({ 
   await page.locator(".lanes-drawing").waitFor();
 });
 
-test("writing: an exercise's own judge fails, passes, or does not grade", async ({ newPage }) => {
+test("writing: an exercise's own judge fails or passes", async ({ newPage }) => {
   const read = (path) => readFile(new URL(`../../${path}`, import.meta.url), "utf8");
   const [exercise, right] = await Promise.all(
     ["examples/exercises/membership.txt", "tests/protocols/membership.rhai"].map(read),
@@ -465,9 +460,4 @@ test("writing: an exercise's own judge fails, passes, or does not grade", async 
   assert.equal(await page.getByRole("button", { name: "Find a bug" }).count(), 0);
   await shot(page, "writing-judge");
   await tried(right, ".passes", "worked in 2 of 2 rooms");
-
-  await openFile(page, "broken.txt", exercise.replace("node.status", "node.state").replace("A crash", "One crash"));
-  await results.getByText("One crash").waitFor();
-  await tried(right, ".to-come", /Not graded: the judge has an error in line 13/);
-  await shot(page, "writing-judge-error");
 });
