@@ -57,7 +57,7 @@ test-ci: ## run make test and the other suites that CI runs, and install their t
 	@$(call run_suites,$(filter-out $(NOT_IN_CI),$(SUITES_core) $(SUITES_page) $(SUITES_packages)))
 
 test-all: export CASES := all
-test-all: ## run all of make test-ci, all property cases, all screens, the packages, the comparisons and Firefox; PARTS picks some of core, page and packages
+test-all: ## run all of make test-ci with all cases, all screens, the packages, the comparisons and Firefox; PARTS picks some of core, page and packages
 	@$(call run_suites,$(foreach part,$(PARTS),$(or $(SUITES_$(part)),$(error There is no part $(part); choose core, page or packages))))
 
 check: clippy test-core ## lint the core and the page, and run the native tests
@@ -139,6 +139,7 @@ e2e: $(if $(filter dev,$(BUILD)),dev-site) ## test the site in headless Chromium
 e2e-dev: dev-site ## run the random walk and a few tests of each place on the page of make serve
 	@BUILD=dev $(WITH) chromium headless_shell e2e -- node e2e/run.mjs --both-builds
 
+screens: export CASES := all
 screens: $(if $(filter dev,$(BUILD)),dev-site,dist) ## check every screen in several sizes, and save contact sheets in e2e/out/; BUILD and E2E as for make e2e
 	@BUILD=$(BUILD) $(WITH) chromium headless_shell e2e -- node e2e/all-screens.mjs "$(E2E)"
 
@@ -152,7 +153,7 @@ pictures: ## take the manual's pictures, docs/pictures/, from the built site; PI
 	@$(WITH) chromium headless_shell e2e webp -- node e2e/manual-pictures.mjs $(PICTURES)
 
 looks: ## replace the reference screenshots in e2e/looks/; review them before committing (run make dist first)
-	@BLESS=1 $(WITH) chromium headless_shell e2e -- node e2e/run.mjs looks:
+	@BLESS=1 CASES=all $(WITH) chromium headless_shell e2e -- node e2e/run.mjs looks:
 
 fuzz: ## try INPUTS (20000) new damaged links, recordings and files of each kind
 	@PROPTEST_RNG_SEED=$$(date +%s) PROPTEST_CASES=$(INPUTS) $(WITH) -- cargo test --lib is_opened_or_refused

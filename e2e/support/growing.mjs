@@ -1,6 +1,7 @@
 // The tour in which a visitor grows the room to thirty, and the promises that the layout keeps meanwhile.
 
 import { pass } from "./clock.mjs";
+import { cases } from "./harness.mjs";
 import { button } from "./page.mjs";
 
 /**
@@ -23,7 +24,7 @@ export const WINDOWS = [
 ];
 
 const IN_SIGHT_MAX = 12;
-const NODES_MAX = 30;
+const NODES_MAX = cases(14, 30);
 /** The farthest that people may move for a newcomer on average, as a share of the picture. */
 const MEAN_STEP_MAX = 0.25;
 

@@ -31,6 +31,8 @@ const BASE = "/some/sub/path/";
 const SLOW = Number(process.env.SLOW || 1);
 /** The longest random delay of a response, in milliseconds. It shows tests that rely on the order in which files arrive. */
 const LAG = Number(process.env.LAG || 0);
+/** Whether tests try all their cases, as in `make test-all`. */
+const HAS_ALL_CASES = process.env.CASES === "all";
 /** A timeout for failures. Tests wait for changes of the page, never for a fixed time. */
 export const TEST_TIMEOUT = 180_000 * SLOW;
 export const WAIT_TIMEOUT = 60_000 * SLOW;
@@ -348,6 +350,9 @@ export class Skipped extends Error {}
 export function test(name, fn) {
   tests.push({ name, fn });
 }
+
+/** Returns the cases that a test tries: a few in CI, and all with `CASES=all`. */
+export const cases = (few, all) => (HAS_ALL_CASES ? all : few);
 
 /** Adds a test that `make e2e-dev` also runs on the development build, in which Yew and our own code check more. */
 test.inBothBuilds = (name, fn) => tests.push({ name, fn, isForBothBuilds: true });

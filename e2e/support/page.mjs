@@ -25,8 +25,10 @@ export async function eventually(fn, timeout = WAIT_TIMEOUT) {
 export function becomes(read, matches, what) {
   return eventually(async () => {
     const value = await read();
-    if (matches instanceof RegExp) assert.match(String(value), matches, what);
-    else assert.deepEqual(value, matches, what);
+    // `assert` refuses an undefined message.
+    const message = what === undefined ? [] : [what];
+    if (matches instanceof RegExp) assert.match(String(value), matches, ...message);
+    else assert.deepEqual(value, matches, ...message);
     return value;
   });
 }

@@ -315,7 +315,7 @@ const MAIN_LOOKS = LOOKS.filter(([name]) => !VARIANTS.includes(name));
 
 /** A promise, which tests that begin together share: they would otherwise write and read the same file at once. */
 let isComparable;
-for (const [name, options, arrange] of process.env.BLESS ? LOOKS : cases(MAIN_LOOKS, LOOKS)) {
+for (const [name, options, arrange] of cases(MAIN_LOOKS, LOOKS)) {
   test(`looks: ${name}`, async ({ newPage }) => {
     isComparable ??= drawsTextAlike(newPage);
     if (!(await isComparable))
