@@ -3,7 +3,9 @@
 use std::fmt;
 use std::slice::from_mut;
 
-use super::{Command, Flapping, LinkRef, Nemesis, NodeRef, Scope, Target};
+use super::{
+    Command, Flapping, LinkRef, Nemesis, NodeRef, Scope, Statement, Target, parse_recorded,
+};
 
 /// A part of a line.
 pub(super) enum Word<'a> {
@@ -85,6 +87,29 @@ impl Command {
         self.clone()
             .for_each_node(&mut |node| nodes.push(node.clone()));
         nodes
+    }
+
+    /// Returns the command with each range of ports narrowed to those that have nodes. A schedule keeps its ranges.
+    pub(crate) fn narrowed(&self, has_node: &dyn Fn(u16) -> bool) -> Self {
+        let is_schedule = matches!(self, Self::Nemesis(_));
+        if is_schedule || !self.nodes().iter().any(|node| node.count() > 1) {
+            return self.clone();
+        }
+
+        let mut narrowed = self.clone();
+        narrowed.for_each_node(&mut |node| {
+            if let NodeRef::Ports(from, to) = *node {
+                let ports = Vec::from_iter((from..=to).filter(|port| has_node(*port)));
+                let ranges = ports.chunk_by(|port, next| port + 1 == *next);
+                *node = NodeRef::Several(ranges.map(NodeRef::spanning).collect());
+            }
+        });
+
+        // A recording is stored as text, so the command takes the form in which its line is read back.
+        match parse_recorded(&narrowed.to_string()).map(|read| Some(read?.line.statement)) {
+            Ok(Some(Statement::Do(recorded))) => recorded,
+            _ => self.clone(),
+        }
     }
 
     /// Calls `see` with every node that the command names, in order. `see` may replace the reference.

@@ -3,7 +3,7 @@
 //! A file and a user who types make the same timetable: a line without a time takes effect when the
 //! `run` lines above it are over, a planned command when its time has come, however the time passes.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use std::fmt;
 use std::rc::Rc;
 
@@ -112,6 +112,9 @@ pub(crate) struct ScheduledRun {
     /// The indices of the run's commands that were planned or came from the file, each with its line; 0:
     /// none.
     planned: Vec<(usize, usize)>,
+    /// Those of them that the run has recorded in another form, by their indices. In a changed run, a plan may come to mean more
+    /// nodes or another membership protocol.
+    as_planned: BTreeMap<usize, Command>,
     /// The planned commands that failed, in order of time.
     refused: Vec<Refused>,
     /// Failed commands that will be tried again: a second failure is not reported.
@@ -167,6 +170,7 @@ impl ScheduledRun {
             goal_since: SimTime::ZERO,
             next_check: SimTime::ZERO,
             planned: Vec::new(),
+            as_planned: BTreeMap::new(),
             refused: Vec::new(),
             retried: Vec::new(),
             typed: Vec::new(),
@@ -211,10 +215,15 @@ impl ScheduledRun {
     fn repeating(&self, later: &[(usize, usize)], simulation: Simulation, given: usize) -> Self {
         let steps_before = self.steps_before_commands();
         let steps_of_later = Vec::from_iter(later.iter().map(|(place, _)| steps_before[*place]));
-        let mut again: Vec<(usize, TimedCommand)> = later
-            .iter()
-            .map(|&(place, line)| (line, self.simulation.commands()[place].clone()))
-            .collect();
+        let mut again = Vec::from_iter(later.iter().map(|&(place, line)| {
+            let mut given = self.simulation.commands()[place].clone();
+            if let Some(plan) = self.as_planned.get(&place) {
+                given.command = plan.clone();
+            }
+            (line, given)
+        }));
+        let mut as_planned = self.as_planned.clone();
+        as_planned.retain(|place, _| *place < given);
         // Commands that failed are tried again; they may succeed now.
         let is_later = |refused: &Refused| {
             refused.steps > simulation.steps() || refused.given.moment.at > simulation.now()
@@ -250,6 +259,7 @@ impl ScheduledRun {
                 .copied()
                 .filter(|(place, _)| *place < given)
                 .collect(),
+            as_planned,
             simulation,
             refused,
             retried,
@@ -307,6 +317,11 @@ impl ScheduledRun {
     /// Sets the known end of the run.
     pub(crate) fn set_known_end(&mut self, moment: Moment) {
         self.goes_to = Some(moment);
+    }
+
+    /// Lets playback pass the known end of the run without a stop.
+    pub(crate) fn forget_known_end(&mut self) {
+        self.goes_to = None;
     }
 
     /// Returns the known end of the run, if what was opened has one.

@@ -169,11 +169,16 @@ impl Session {
         let mut run = self.history.unedited();
         // A kept change may have come after an action at 0 s. The run lists a command that it refuses.
         let _ = run.catch_up_in(u64::MAX);
+        let is_own = !self.history.current().is_foreign();
+        if is_own {
+            run.forget_known_end();
+        }
+
         let mut session = Self::new(run, self.title.clone(), self.story.clone(), None);
         session
             .history
             .restore_edits(self.history.edits().of_others());
-        if !self.history.current().is_foreign() {
+        if is_own {
             session.history.mark_as_own();
         }
         session

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use super::creating::SCRIPT_NODES_MAX;
 use super::pending::{Checked, Refusal, Steps, effect};
 use super::{Cause, Simulation, Status};
-use crate::command::{Command, NodeRef, Setting, Statement, parse_recorded};
+use crate::command::{Command, Setting};
 use crate::node::Input;
 use crate::protocol::ProtocolConfig;
 use crate::protocol::guide::entries;
@@ -144,39 +144,11 @@ impl Simulation {
     }
 
     /// Returns a command as it is recorded: protocols are named in full, and a range of ports is narrowed to those that have nodes now.
-    /// A schedule keeps its ranges.
     pub(crate) fn as_recorded(&self, command: &Command) -> Command {
         if let Command::Protocol(choice) = command {
             return Command::Protocol(self.with_effective_options(choice).unwrap_or(*choice));
         }
-        let is_schedule = matches!(command, Command::Nemesis(_));
-        if is_schedule || !command.nodes().iter().any(|node| node.count() > 1) {
-            return command.clone();
-        }
-
-        let mut narrowed = command.clone();
-        narrowed.for_each_node(&mut |node| {
-            if let NodeRef::Ports(from, to) = *node {
-                *node = self.occupied_ports(from, to);
-            }
-        });
-
-        // A recording is stored as text, so the command takes the form in which its line is read back.
-        match parse_recorded(&narrowed.to_string()).map(|read| Some(read?.line.statement)) {
-            Ok(Some(Statement::Do(recorded))) => recorded,
-            _ => command.clone(),
-        }
-    }
-
-    /// Returns the ports in `from..=to` that have nodes. Consecutive ports form a range.
-    fn occupied_ports(&self, from: u16, to: u16) -> NodeRef {
-        let occupied: Vec<u16> = (from..=to).filter(|port| !self.is_free(*port)).collect();
-        let groups = occupied.chunk_by(|port, next| port + 1 == *next);
-        let ranges = groups.map(|group| match *group {
-            [port] => NodeRef::Port(port),
-            _ => NodeRef::Ports(group[0], group[group.len() - 1]),
-        });
-        NodeRef::Several(ranges.collect())
+        command.narrowed(&|port| !self.is_free(port))
     }
 
     /// Changes the protocols of all nodes. Dead nodes adopt the protocols on restart. The length of a round follows the protocols,

@@ -2,7 +2,7 @@
 
 use super::{ScenarioAction, ScheduledRun, Step};
 use crate::base::time::SimTime;
-use crate::command::{Command, Moment};
+use crate::command::{Command, Moment, NodeRef};
 use crate::simulation::recording::{COMMANDS_MAX, TimedCommand};
 use crate::simulation::{Simulation, StopCondition};
 
@@ -174,13 +174,23 @@ impl ScheduledRun {
     }
 }
 
-/// Returns whether a command of a timetable is a plan, as it was made or as the run has recorded it when its time came.
+/// Returns whether a command of a timetable is a plan, as it was made or as a link has it after its time has come.
 fn is_same_plan(plan: &Command, other: &Command) -> bool {
-    match (plan, other) {
-        (Command::Protocol(plan), Command::Protocol(other)) => plan.after(other) == *other,
-        // Names get the room's spelling.
-        _ => plan.to_string().to_lowercase() == other.to_string().to_lowercase(),
+    if let (Command::Protocol(plan), Command::Protocol(other)) = (plan, other) {
+        return plan.after(other) == *other;
     }
+
+    let nodes = other.nodes();
+    let is_named = |port| {
+        nodes.iter().any(|node| match *node {
+            NodeRef::Port(other) => other == port,
+            NodeRef::Ports(from, to) => (from..=to).contains(&port),
+            _ => false,
+        })
+    };
+    // Names get the room's spelling.
+    let line = |command: &Command| command.to_string().to_lowercase();
+    line(plan) == line(other) || line(&plan.narrowed(&is_named)) == line(other)
 }
 
 /// Returns the number of commands that a run has had at its latest instant, if that is `at`.

@@ -177,9 +177,13 @@ impl ScheduledRun {
 
     pub(super) fn begin(&mut self, line: usize, command: &Command) -> Result<(), String> {
         let place = self.simulation.commands().len();
+        let is_recorded_as_it_is = self.simulation.as_recorded(command) == *command;
         self.simulation.begin(command)?;
         if line > 0 || !self.take_direct(self.simulation.now(), command) {
             self.planned.push((place, line));
+            if !is_recorded_as_it_is {
+                self.as_planned.insert(place, command.clone());
+            }
         }
         Ok(())
     }

@@ -454,3 +454,56 @@ fn a_kept_change_of_a_scenario_outlasts_a_reload_and_a_fresh_start() {
     tab.reload();
     assert_eq!(tab.model.session.scenario, None);
 }
+
+#[test]
+fn undo_takes_back_a_plan_for_more_ports_than_have_nodes() {
+    for is_reloaded in [false, true] {
+        let mut tab = after(&["remove 8003", "at 2s kill 8002..8010", "run 5s"]);
+        if is_reloaded {
+            tab.reload();
+        }
+        tab.act(UNDO);
+        assert_eq!(recording(&tab), ["0s remove 8003"], "{is_reloaded}");
+    }
+}
+
+#[test]
+fn a_plan_means_what_it_would_have_meant_without_the_undone_action() {
+    for (plan, undone) in [
+        ("at 10s protocol rumor", "protocol flooding over swim"),
+        ("at 10s kill 8002..8004", "remove 8003"),
+    ] {
+        let mut tab = after(&[plan, "run 5s", undone, "run 10s"]);
+        tab.act(UNDO);
+        assert_eq!(recording(&tab), recording(&after(&[plan, "run 15s"])));
+    }
+}
+
+#[test]
+fn a_new_tab_offers_the_room_to_which_undo_has_returned() {
+    let mut tab = after(&["run 1s; kill ada"]);
+    let first = tab.model.session.title.clone();
+    tab.act(super::scenario("fifty-people"));
+    tab.give("run 1s; kill 8001");
+    tab.wait(2_000);
+    tab.act(UNDO);
+    tab.act(UNDO);
+    tab.wait(2_000);
+
+    let mut other = tab.open_other("");
+    other.act(Action::Runs(RunAction::OpenKept));
+    assert_eq!(other.model.session.title, first);
+}
+
+#[test]
+fn after_a_fresh_start_playback_passes_the_time_of_a_kept_change() {
+    use crate::page::what_if::action::WhatIfAction;
+
+    let mut tab = after(&["run 3s"]);
+    super::what_if::act(&mut tab, WhatIfAction::Type("loss 30%".to_owned()));
+    super::what_if::act(&mut tab, WhatIfAction::Keep);
+    tab.act(Action::Runs(RunAction::StartAfresh));
+    tab.act(Action::Time(TimeAction::Play));
+    tab.wait(6_000);
+    assert!(tab.model.session.playback.is_playing);
+}
