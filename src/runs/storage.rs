@@ -26,7 +26,7 @@ const STORY_CHARS_MAX: usize = 20_000;
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize, Serialize)]
 pub(crate) struct SavedRun {
     version: u32,
-    /// A serial number: older runs have smaller ones.
+    /// A serial number: a run that was saved earlier has a smaller one.
     #[serde(default)]
     number: u64,
     /// The id of the page that saved it.
@@ -175,9 +175,10 @@ impl SavedRuns {
         unlike: &str,
         (title, story, link): (&str, &[String], String),
     ) -> (String, String, Vec<(String, SavedRun)>) {
-        let last = self.runs.iter().map(|(_, kept)| kept.number).max();
-        let number = open.and_then(|open| self.at(open)).map(|kept| kept.number);
-        let number = number.unwrap_or_else(|| last.map_or(1, |last| last.saturating_add(1)));
+        let number = self
+            .runs
+            .last()
+            .map_or(1, |(_, last)| last.number.saturating_add(1));
         let key = open.map_or_else(|| format!("{PREFIX}.{number}.{unlike}"), str::to_owned);
         let is_short = story.iter().map(String::len).sum::<usize>() <= STORY_CHARS_MAX;
         let kept = SavedRun {
@@ -190,10 +191,7 @@ impl SavedRuns {
         };
         let text = kept.text();
         self.runs.retain(|(other, _)| *other != key);
-        let at = self
-            .runs
-            .partition_point(|(_, other)| other.number <= number);
-        self.runs.insert(at, (key.clone(), kept));
+        self.runs.push((key.clone(), kept));
         let mut gone = Vec::new();
         while (self.runs.len() > IN_ALL_MAX || self.bytes() > BYTES_MAX)
             && let Some(oldest) = self.drop_oldest(|other, _| other != key)
@@ -281,7 +279,7 @@ mod tests {
         let (q, _) = keep(&mut storage, "q", None, "of q");
         assert_ne!(p, q);
         keep(&mut storage, "p", Some(&p), "of p, later");
-        assert_eq!(titles(&storage), ["of q", "of p, later"]);
+        assert_eq!(titles(&storage), ["of p, later", "of q"]);
     }
 
     #[test]
