@@ -11,18 +11,9 @@ use crate::base::time::seconds;
 use crate::base::time_slice::{WORK_PER_LOOK, in_slices};
 use crate::page::write::action::WriteAction;
 use crate::protocol::script::{Diagnostic, EXAMPLES, Program};
-use crate::teaching::exercise::grading::{FailureReport, GradedItem, Grading, Outcome, Scope};
+use crate::teaching::exercise::grading::{FailureReport, GradedItem, Grading, Scope};
 use crate::teaching::exercise::{BUILT_IN_EXERCISE, Exercise, ExerciseStep};
 use crate::teaching::trace::Trace;
-
-/// The result of trying a protocol in one kind of room.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct RoomResult {
-    /// The number of rooms that have ended.
-    pub rooms: u64,
-    /// The seed of the first room that failed, and what went wrong there.
-    pub failed: Option<(u64, String)>,
-}
 
 /// The protocol that the user writes.
 #[derive(Debug)]
@@ -58,10 +49,6 @@ pub(crate) struct WritingView {
     pub at: (usize, usize),
     /// The title and the text of the step.
     pub task: (String, String),
-    /// The checks: their situations, and whether they pass; `None` if one has not run.
-    pub checks: Vec<(String, Option<bool>)>,
-    /// The rooms and their results.
-    pub rooms: Vec<(String, RoomResult)>,
     /// What to think about, or the mistake.
     pub hint: Option<String>,
     /// What the script printed.
@@ -431,18 +418,6 @@ impl Writing {
                 .first_failure()
                 .map(|(_, report)| report.full_text()),
         };
-        let check = |item: &GradedItem| {
-            let has_run = item.outcome != Outcome::Waiting;
-            (item.title.clone(), has_run.then(|| item.passes()))
-        };
-        let room = |item: &GradedItem| {
-            let report = item.failure_report();
-            let result = RoomResult {
-                rooms: item.seed_progress.as_ref()?.passed + u64::from(report.is_some()),
-                failed: report.map(|report| (failed_seed(report), report.full_text())),
-            };
-            Some((item.title.clone(), result))
-        };
         let is_check = |item: &&GradedItem| item.seed_progress.is_none();
         let passes = |item: &GradedItem| item.passes();
         WritingView {
@@ -452,8 +427,6 @@ impl Writing {
                 self.exercise.steps.len(),
             ),
             task: (exercise_step.title.clone(), exercise_step.text.clone()),
-            checks: self.items_of_step().filter(is_check).map(check).collect(),
-            rooms: self.items_of_step().filter_map(room).collect(),
             hint,
             printed: self
                 .items_of_step()

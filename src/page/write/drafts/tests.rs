@@ -224,6 +224,7 @@ fn a_download_has_what_another_tab_has_saved_and_says_so() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_file_becomes_a_new_draft_and_comes_back_as_a_file() {
     let mut tab = Tab::new(&Memory::default());
     tab.write("// mine");
@@ -304,7 +305,7 @@ fn the_script_of_a_run_changes_no_draft_until_it_is_edited() {
 fn the_optional_step_leaves_the_draft_of_the_others_alone() {
     let mut tab = Tab::new(&Memory::default());
     tab.write("// mine");
-    let before = tab.writing.view().checks;
+    let before = tab.writing.report().rows;
     tab.writing = tab.drafts.open_puzzle(true);
     assert_eq!(tab.writing.code(), PUZZLE_SCRIPT);
     tab.write("// mended");
@@ -314,7 +315,7 @@ fn the_optional_step_leaves_the_draft_of_the_others_alone() {
     assert_eq!(tab.writing.code(), PUZZLE_SCRIPT);
     tab.writing = tab.drafts.open_puzzle(false);
     assert_eq!(tab.shown(), "My protocol: // mine");
-    assert_eq!(tab.writing.view().checks, before);
+    assert_eq!(tab.writing.report().rows, before);
 }
 
 #[test]

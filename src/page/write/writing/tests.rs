@@ -30,7 +30,9 @@ fn a_beginner_gets_from_the_first_step_to_the_last() {
     let mut writing = small();
     let view = writing.view();
     assert_eq!((view.at, view.loaded.trim()), ((1, 2), "fn answer() { }"));
-    assert_eq!(view.checks, [("It says yes".to_owned(), Some(false))]);
+    let rows = writing.report().rows;
+    let rows = Vec::from_iter(rows.iter().map(|row| (&*row.title, row.passes)));
+    assert_eq!(rows, [("It says yes", Some(false))]);
     assert_eq!(
         view.hint.as_deref(),
         Some("Say yes. Expected \"yes\", got nothing.")
