@@ -61,7 +61,15 @@ fn sentence(facts: &Facts<'_>) -> Option<String> {
         .last_of_visitor()
         .filter(|_| facts.showcase_progress.is_none())?
         .command;
-    let of_protocol = effects(facts).and_then(|effects| effect_of(command, effects));
+    // These sentences say what the running nodes do.
+    let has_running_node = facts
+        .run
+        .members()
+        .values()
+        .any(|it| it.status == Status::Up);
+    let of_protocol = effects(facts)
+        .filter(|_| has_running_node)
+        .and_then(|effects| effect_of(command, effects));
     of_protocol
         .map(str::to_owned)
         .or_else(|| on_messages(facts, command))

@@ -573,6 +573,13 @@ fn a_script_is_not_called_silent_before_it_has_had_a_round() {
 }
 
 #[test]
+fn no_node_is_said_to_drop_links_while_all_are_frozen() {
+    let frozen = |whom: &str| in_ring(&["protocol flooding over cyclon", "run 5s", whom]);
+    assert_says(&frozen("freeze grace"), &["drop their links"], &[]);
+    assert_says(&frozen("freeze all"), &[], &["drop their links"]);
+}
+
+#[test]
 fn a_total_loss_is_not_blamed_on_an_earlier_fault() {
     assert_says(
         &in_ring(&["freeze grace", "loss 100%"]),
