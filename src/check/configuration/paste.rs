@@ -68,7 +68,8 @@ impl Amendment {
     fn hiding(mut self, part: &str, stand_in: &str) -> Self {
         if !part.is_empty() {
             // Without its quotes, a program does not compile until the string is filled in.
-            self.shown = self.shown.replace(part, &stand_in.replace("\"…\"", "…"));
+            let unquoted = stand_in.replace("\"…\"", "…").replace("`…`", "…");
+            self.shown = self.shown.replace(part, &unquoted);
             self.shown_old = self.shown_old.replace(part, stand_in);
         }
         self

@@ -284,6 +284,7 @@ fn rare_false_deaths_are_counted_in_calm_runs() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_large_room_holds_many_trials_and_a_larger_one_is_extrapolated() {
     let safety = asked("", "Consul", among(200, 2.0));
     assert_eq!(safety.runs_before(1), 4 + 4 + 7 + 9);

@@ -156,3 +156,21 @@ fn advice_does_not_go_into_a_statement_of_several_lines() {
         assert!(!paste.line.contains("config."), "{}", paste.line);
     }
 }
+
+#[test]
+fn advice_with_a_hidden_string_does_not_compile_until_that_is_filled_in() {
+    for name in ["\"ada\"", "`ada`"] {
+        let text = format!(
+            "list, err := memberlist.Create(named({name}, memberlist.DefaultLocalConfig()))"
+        );
+        let config = read(&text, "");
+        let paste = config.paste("suspicion-mult", Amount::Number(8.0));
+        assert!(paste.line.contains("named(…, settings)"), "{}", paste.line);
+
+        let changed = config.pasted(&text, &paste);
+        assert!(
+            changed.contains(&format!("named({name}, settings)")),
+            "{changed}"
+        );
+    }
+}
