@@ -6,6 +6,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use crate::analysis::card_log::LogFocus;
+use crate::analysis::snapshot::NodeView;
 use crate::analysis::snapshot::keep_if_equal;
 use crate::command::Command;
 use crate::draw::geometry::{Density, FULL_CARDS_MAX};
@@ -38,8 +39,8 @@ pub(crate) struct CardsView {
     /// The size of the cards; `None` chooses one that fits.
     pub density: Option<Density>,
     pub round_bars: RoundBars,
-    /// The favourites that are typed on cards and not set yet. They outlast their fields.
-    pub typed_titles: Rc<BTreeMap<NodeId, String>>,
+    /// The favourites that are typed on cards and not set yet. They outlast their fields and their room.
+    pub typed_titles: Rc<BTreeMap<NodeId, TypedTitle>>,
     /// The nodes with full cards in a large room.
     pub full_card_nodes: Rc<Vec<NodeId>>,
     /// The nodes whose rows all cards show where no table is whole, the first most urgently.
@@ -48,6 +49,21 @@ pub(crate) struct CardsView {
     pub has_unfolded_tables: bool,
     /// The card that the user's latest command names.
     pub named_card: Option<NamedCard>,
+}
+
+impl CardsView {
+    /// Returns the favourite that is typed on a node's card and not set yet.
+    pub(crate) fn typed_title(&self, node: &NodeView) -> Option<String> {
+        let typed = self.typed_titles.get(&node.id)?;
+        (typed.name == node.name).then(|| typed.title.clone())
+    }
+}
+
+#[derive(Clone, PartialEq)]
+pub(crate) struct TypedTitle {
+    /// The name on the card. In another room, its port may be another person's.
+    name: Rc<str>,
+    pub title: String,
 }
 
 /// A card that comes into view because a command names its node, or the user selects it.
@@ -137,7 +153,10 @@ impl Cards {
             CardsAction::TypeFavourite(node, title) => {
                 let titles = Rc::make_mut(&mut self.view.typed_titles);
                 titles.remove(&node);
-                titles.extend(title.map(|title| (node, title)));
+                if let Some(title) = title {
+                    let name = cx.session.run().directory().label(node);
+                    titles.insert(node, TypedTitle { name, title });
+                }
             }
         }
     }

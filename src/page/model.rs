@@ -179,6 +179,7 @@ impl Model {
 
         let has_changed = self.handle(event);
         if has_changed {
+            self.drop_commands_of_stopped_run();
             self.follow_change();
         }
 

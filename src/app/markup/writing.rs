@@ -46,7 +46,7 @@ impl Page {
                     {card}
                     memory={Rc::new(Memory::of(model.session.run(), node.id))}
                     why_answer={model.selection.answer.clone()}
-                    typed_title={model.features.cards.view().typed_titles.get(&node.id).cloned()}
+                    typed_title={model.features.cards.view().typed_title(node)}
                 />
             }
         }

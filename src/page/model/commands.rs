@@ -46,6 +46,13 @@ impl Model {
         }
     }
 
+    /// Drops the commands whose `run` was stopped, or left with its room. The end of another seek would give them.
+    pub(super) fn drop_commands_of_stopped_run(&mut self) {
+        if !self.session.is_seeking() && !self.route.has_lesson() {
+            self.instead_of_waiting(|_| {});
+        }
+    }
+
     /// Gives the visitor's commands as one action. *Undo* calls it by what was `meant`, or else by the commands.
     pub(super) fn give_all(&mut self, lines: Vec<CommandLine>, meant: Option<&str>) {
         self.instead_of_waiting(|model| {

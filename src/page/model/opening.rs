@@ -177,7 +177,7 @@ impl Model {
         }
         match opening {
             Ok(mut opening) => {
-                // The rest of a stopped line was meant for the room before.
+                // The rest of a line was meant for the room before.
                 self.queue.clear();
                 if let Some(note) = &note {
                     opening.set_up_only(note.set_up);
@@ -293,7 +293,11 @@ impl Model {
                     .of_link(&self.navigation.link, self.navigation.room);
                 // The run that was there has only stood in for this one.
                 let stand_in = self.begin_opened(opened, "opened the link", stored_at);
-                self.undo.rooms = noted.map_or(stand_in.rooms, |it| it.rooms);
+                self.undo.rooms = noted.as_ref().map_or(stand_in.rooms, |it| it.rooms.clone());
+                // Its note has replaced this one's, which another reload needs before the run is at its moment.
+                if let Some(noted) = noted {
+                    self.run_notes.add(noted, &*self.env.tab_storage());
+                }
                 self.show_opened(sweep);
                 self.lend(|features, cx| features.write.show_script_of_run(is_own, cx));
                 self.story.is_first_sight =

@@ -152,7 +152,6 @@ impl Model {
         // It may have been chosen in a dialog.
         self.overlays.dialog = None;
         self.features.stored_runs.withdraw_offer();
-        self.queue.clear();
         self.hold_run();
         self.settle();
         let was_playing = take(&mut self.navigation.plays_on);

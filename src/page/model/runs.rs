@@ -99,7 +99,6 @@ impl Model {
             return self.begin_instead(self.session.afresh());
         }
         let was_playing = self.session.is_meant_to_play();
-        self.queue.clear();
         self.reseed(self.session.seed());
         self.play_on_if(was_playing);
         self.changed(Changed::Run);

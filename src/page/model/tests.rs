@@ -25,6 +25,7 @@ mod free_play;
 mod gossip_page;
 mod in_front;
 mod keys;
+mod leftovers;
 mod lessons;
 mod navigation;
 mod offers;

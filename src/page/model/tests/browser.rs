@@ -276,6 +276,12 @@ impl Tab {
     }
 
     pub(crate) fn reload(&mut self) {
+        self.begin_reload();
+        self.rest();
+    }
+
+    /// Reloads the page, and does not wait for its run.
+    pub(super) fn begin_reload(&mut self) {
         // The page ends before Yew would deliver a message.
         self.model.leave_run_for_reload();
 
@@ -284,7 +290,6 @@ impl Tab {
         self.settles_ms = None;
         self.render();
         self.carry_out();
-        self.rest();
     }
 
     /// Opens another page in this tab, and presses Back. The page waits in the back-forward cache meanwhile.

@@ -305,6 +305,49 @@ fn a_reload_keeps_the_title_of_a_lessons_room() {
 }
 
 #[test]
+fn a_second_reload_during_a_long_seek_keeps_the_title_and_the_actions() {
+    let mut tab = open("?lesson=ttl");
+    tab.act(Action::Lesson(LessonAction::Leave));
+    tab.give("set topology ring; new 30; set gossip 1s; run 1s");
+    tab.give("run 2m");
+    tab.wait(3_000);
+    let now = tab.model.snapshot.now;
+
+    tab.begin_reload();
+    while tab.model.opening.is_some() {
+        tab.frame();
+    }
+    assert!(tab.model.session.is_seeking());
+    tab.reload();
+
+    assert_eq!(tab.model.session.title, "How far it goes");
+    assert_eq!(tab.model.snapshot.now, now);
+    assert!(!tab.model.session.history.edits().is_empty());
+}
+
+#[test]
+fn a_half_typed_favourite_stays_with_its_person() {
+    use crate::page::cards::action::CardsAction;
+
+    let typed = |tab: &Tab| {
+        let first = &tab.model.snapshot.nodes[0];
+        tab.model.features.cards.view().typed_title(first)
+    };
+    let mut tab = open("#new zoe");
+    let zoe = tab.model.snapshot.nodes[0].id;
+    tab.act(Action::Cards(CardsAction::TypeFavourite(
+        zoe,
+        Some("Ki".to_owned()),
+    )));
+
+    tab.act(scenario("first-rumor"));
+    assert_eq!(tab.model.snapshot.nodes[0].id, zoe);
+    assert_eq!(typed(&tab), None);
+    tab.back();
+    assert_eq!(typed(&tab).as_deref(), Some("Ki"));
+}
+
+#[test]
 fn each_command_reaches_the_address_while_time_runs() {
     let mut tab = open("?explore");
     tab.act(Action::Time(TimeAction::Play));

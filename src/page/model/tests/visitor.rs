@@ -510,6 +510,7 @@ struct Typed {
 
 impl Typed {
     fn of(model: &Model) -> Self {
+        let titles = model.features.cards.view().typed_titles.iter();
         Self {
             line: model.features.command_bar.text().to_owned(),
             name: model
@@ -519,7 +520,9 @@ impl Typed {
                 .map(|view| view.draft.name.clone())
                 .unwrap_or_default(),
             first_title: model.features.first_minute.typed_title().to_owned(),
-            titles: (*model.features.cards.view().typed_titles).clone(),
+            titles: titles
+                .map(|(node, typed)| (*node, typed.title.clone()))
+                .collect(),
             message: model.features.inspector.view().draft.text.to_string(),
         }
     }
