@@ -102,6 +102,7 @@ fn the_puzzle_works_in_a_quiet_room_and_one_lost_message_breaks_it() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_mended_puzzle_passes_and_the_search_says_what_it_tried() {
     let search = Search::of_script(&mended_puzzle(), Faults::default(), 30, Seed(1));
     let search = search.expect("a script").run_to_end();

@@ -292,6 +292,7 @@ fn edited(edit: impl Fn(&str) -> String) -> Vec<Scenario> {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn editing_a_scenario_breaks_no_link() {
     let with_a_setting = edited(|text| {
         format!("{text}set cache 77\n").replacen("\nrun ", "\nset cache 77\nrun ", 1)

@@ -2,6 +2,7 @@ use super::*;
 use crate::base::rng::Seed;
 use crate::base::time::SimTime;
 use crate::runs::link::{Extent, sealed};
+use crate::runs::scenario::FORMER;
 use crate::runs::session::Session;
 use crate::simulation::recording::BYTES_MAX;
 use crate::test_support::sessions::{assert_same, command, finished, ms, pass, script};
@@ -166,6 +167,32 @@ fn a_link_to_a_built_in_scenario_has_its_title_story_and_index() {
         "the freeze is to come"
     );
     assert_same(&run_to(&opened, run.moment()), &run);
+}
+
+#[test]
+fn a_stored_run_of_a_former_scenario_keeps_the_story_of_that_edition() {
+    let link = Link {
+        scenario: Some(FORMER[0]),
+        ..Link::to(&Recording::new(SEED), Extent::Setup, None)
+    };
+    let script = FORMER[0].script();
+    let mut opened = LoadedRun::link(&link.encode()).expect("a good link");
+
+    // It was stored while its scenario was offered, so without a story.
+    opened.retitle(&script.title, &[]);
+    assert_eq!((opened.title, opened.story), (script.title, script.story));
+}
+
+#[test]
+fn a_stored_run_with_the_title_of_a_scenario_keeps_its_own_story() {
+    let session = Session::scenario(2, None).expect("a scenario");
+    let link = session.link(Extent::Setup, None);
+    let mut opened = LoadedRun::link(&link).expect("a good link");
+    assert_eq!(opened.scenario, Some(2));
+
+    opened.retitle(&session.title, &["Mine.".to_owned()]);
+    assert_eq!(opened.story, ["Mine."]);
+    assert_eq!(opened.scenario, None);
 }
 
 #[test]

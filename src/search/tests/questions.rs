@@ -508,6 +508,7 @@ fn a_search_without_a_bug_names_the_code_and_the_clocks_that_it_has_not_tried() 
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn noting_the_lines_that_run_changes_neither_a_run_nor_its_work() {
     for code in [
         HEARTBEATS,

@@ -800,6 +800,21 @@ fn a_student_has_one_row_however_the_course_site_names_the_files() {
 }
 
 #[test]
+fn a_guessed_encoding_is_named_once_for_a_student_with_several_files() {
+    let latin = [b"// Ren\xe9\n", RIGHT.as_bytes()].concat();
+    folder(
+        "guessed",
+        &[
+            ("Rene_1_assignsubmission_file_a.rhai", &latin[..]),
+            ("Rene_1_assignsubmission_file_copy.rhai", &latin[..]),
+        ],
+    );
+    let output = fed(&arguments("grade guessed --exercise guessed.txt"), "");
+    let notes = text(&output.stderr);
+    assert_eq!(notes.matches("not in UTF-8").count(), 1, "{notes}");
+}
+
+#[test]
 fn different_scripts_of_one_student_get_no_grade_and_those_of_others_keep_theirs() {
     let right = RIGHT.as_bytes();
     folder(

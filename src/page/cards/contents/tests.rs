@@ -596,3 +596,21 @@ fn a_large_room_has_whole_tables_on_its_open_cards_and_short_ones_on_those_that_
     assert_eq!(sizes(false), [Some((30, 0)), None]);
     assert_eq!(sizes(true), [Some((30, 0)), Some((5, 25))]);
 }
+
+#[test]
+fn a_card_with_a_short_table_does_not_list_who_seems_alive() {
+    let run = played(
+        "latency 50ms\nset gossip 1s\nset topology complete\nprotocol anti-entropy over swim\nnew 30\nrun 10s",
+    );
+    let mut snapshotter = Snapshotter::default();
+    let mut reader = CardReader::default();
+    let snapshot = snapshotter.snapshot(&run);
+    reader.update_cards(&run, &snapshot, &[NodeId(8009)], true, None);
+
+    let cards = reader.cards();
+    let [whole, short] = [8009, 8030].map(|port| cards.get(NodeId(port)).expect("a card"));
+    let lists_living = |card: &CardView| card.peers.iter().any(|group| group.label == "Alive");
+    assert!(short.more_books > 0);
+    assert!(lists_living(whole));
+    assert!(!lists_living(short));
+}

@@ -72,3 +72,18 @@ fn the_ending_of_the_first_minute_outlasts_a_reload_and_leads_to_an_empty_room()
                 .is_none()
     );
 }
+
+#[test]
+fn a_link_to_several_nodes_is_not_counted_as_one_pair() {
+    let said = |links: &str| {
+        let mut tab = open("?explore");
+        tab.give("run 12s");
+        tab.give(links);
+        caption(&tab)
+    };
+
+    let three = said("link 8001 8003; link 8002 8004; link 8003 8005");
+    assert!(three.contains("You linked 3 pairs"), "{three}");
+    let five = said("link 8001 8003..8004; link 8002 8004..8005; link 8003 8005");
+    assert!(!five.contains("3 pairs"), "{five}");
+}

@@ -188,6 +188,7 @@ fn routine_rules_stay_marked_and_a_rare_one_lights_up() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn rows_have_the_protocols_own_state_in_place_of_counts() {
     for (name, expected) in [
         ("rumor", "2 tries left"),
@@ -412,6 +413,7 @@ fn show_me_keeps_the_visitors_numbers() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn every_scenario_opens_with_other_numbers() {
     for entry in entries().filter(|entry| !entry.about.options.is_empty()) {
         let mut tab = open("?explore");
@@ -472,6 +474,7 @@ fn assert_replay(tab: &mut Tab, entry: Entry) {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_caption_offers_the_replay_of_a_book_a_kill_and_a_join() {
     for entry in entries().filter(|entry| !entry.about.floods && !entry.guide.rules.is_empty()) {
         let mut tab = settled(entry);
@@ -503,6 +506,7 @@ fn the_caption_offers_the_replay_of_a_book_a_kill_and_a_join() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn otherwise_the_caption_offers_the_protocols_experiment() {
     for entry in entries() {
         let expected = match entry.guide.purpose {
@@ -527,6 +531,7 @@ fn otherwise_the_caption_offers_the_protocols_experiment() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_replay_plays_even_if_the_way_back_takes_some_frames() {
     let mut tab = open("?explore#new 150");
     choose(&mut tab, named("swim"));
@@ -603,6 +608,7 @@ fn a_split_is_not_told_as_one_node_that_is_cut_off() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_caption_names_every_option_that_is_changed() {
     for entry in entries().filter(|entry| entry.layer == Layer::Membership) {
         let mut tab = open("?explore");

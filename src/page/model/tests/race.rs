@@ -38,6 +38,7 @@ fn a_typed_change_is_one_more_question_and_changes_nothing() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_typed_change_that_cannot_be_tried_says_why_and_keeps_the_question() {
     for (change, why) in [
         ("kill zoe", "zoe"),
@@ -102,6 +103,7 @@ fn a_typed_change_that_makes_a_later_command_impossible_names_that() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_crash_is_counted_only_from_the_time_at_which_the_node_fails_in_both_rooms() {
     let counts_from_crash = |before: &str, change: &str| {
         let tab = typed(
@@ -143,6 +145,7 @@ fn a_crash_is_counted_only_from_the_time_at_which_the_node_fails_in_both_rooms()
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_headline_counts_neither_earlier_verdicts_nor_dead_watchers_as_noticing() {
     for (change, outcome) in [
         (
@@ -238,6 +241,7 @@ fn a_fork_asks_about_the_run_that_it_has_left() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_room_before_a_kept_change_can_be_asked_about() {
     let mut tab = typed("run 3s; book ada Kim; run 20s", "loss 100%");
     act(&mut tab, WhatIfAction::Keep);
@@ -252,6 +256,7 @@ fn the_room_before_a_kept_change_can_be_asked_about() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_lesson_races_at_every_stop_and_leaves_its_room_to_the_playground() {
     let mut tab = open("?lesson=race");
     assert!(

@@ -104,6 +104,7 @@ fn each_undo_goes_back_by_one_protocol() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_fault_goes_together_with_its_repair() {
     for (fault, repair, words) in [
         ("kill grace", "restart grace", "Grace had not died"),
@@ -291,6 +292,7 @@ fn a_moment_of_the_home_page_has_its_headline_in_another_browser() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn your_room_has_the_messages_that_you_dropped() {
     let mut tab = asked(&[
         "set gossip off",
@@ -328,6 +330,7 @@ fn another_seed_has_the_whole_time_between_a_fault_and_its_repair() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_book_is_added_during_the_fault_that_is_asked_about() {
     let mut tab = asked(&[
         "run 2s",
@@ -392,6 +395,7 @@ fn the_room_and_what_if_count_from_the_pick() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn loss_from_one_node_is_a_fault_to_ask_about() {
     let mut tab = asked(&["loss 100% from ada", "book ada Kim", "run 20s"]);
     ask_about_fault(&mut tab, "loss 100% from ada");

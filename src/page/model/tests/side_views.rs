@@ -51,6 +51,7 @@ fn after_a_loss_and_a_freeze() -> Tab {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_views_count_as_the_meter_does() {
     let protocols = [
         "flooding",

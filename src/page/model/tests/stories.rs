@@ -155,6 +155,7 @@ fn a_restarted_node_that_stays_dead_has_its_reason_and_no_remedy_that_wears_off(
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn one_button_brings_a_book_across_a_cluster_that_has_parted() {
     for (protocol, label) in [
         ("swim", "Heal, link them, and switch protocols"),

@@ -169,6 +169,7 @@ fn a_run_with_a_rare_harm_is_not_called_typical() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_question_about_a_fault_counts_the_wait_for_its_repair() {
     let mut tab = open("?explore");
     tab.give(
@@ -325,6 +326,7 @@ fn a_tree_is_mended_before_it_races() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_value_of_a_chart_opens_a_run_with_its_harm() {
     let mut tab = answered(TELL_A_FEW);
     let column = view(&tab).charts.as_ref().unwrap()[0].columns[1].clone();
@@ -368,6 +370,7 @@ fn the_address_opens_an_answered_question_and_changes_nothing() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_question_follows_the_room_but_not_its_clock() {
     let mut tab = answered(TELL_A_FEW);
     ask(&mut tab, "the loss");
@@ -555,6 +558,7 @@ fn a_sweep_says_why_it_cannot_vary_the_size() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_refused_change_is_no_question_after_another_view() {
     let mut tab = open("?explore");
     act(&mut tab, WhatIfAction::Type("set topology ring".to_owned()));

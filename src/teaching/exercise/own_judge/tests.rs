@@ -511,6 +511,7 @@ fn a_room_that_ends_on_a_comparison_without_an_order_gives_no_grade() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn a_room_in_which_the_simulator_drops_a_message_gives_no_grade() {
     let why = |count: u32, commands: &str| {
         let code = format!(
@@ -583,6 +584,7 @@ fn caveats(file: &str) -> String {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn an_old_judge_in_a_remark_gets_a_warning_if_the_file_has_a_working_one() {
     let working = file("right()", "loss 1%");
     for words in [

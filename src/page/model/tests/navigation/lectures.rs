@@ -174,6 +174,7 @@ fn a_reload_keeps_a_lecture_in_present_or_out_of_it() {
 }
 
 #[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
 fn the_effect_of_a_task_comes_with_its_result_and_leads() {
     for name in [
         "averaging",
