@@ -2,7 +2,8 @@
 // events per second, native and in wasm; the time to go back in a run; the wait of a first visitor
 // (arrival.mjs); the work per frame (frames.mjs); a crowd in the picture compared with the same scene in
 // SVG; the tasks of every view on a slow machine (views.mjs); the longest task during heavy work (longest-task.mjs); repeated runs with and
-// without workers (workers.mjs); the search for planted bugs; and the lines that it names in mutants (mutants.mjs).
+// without workers (workers.mjs); the answers of What if (what-if.mjs); the search for planted bugs; and the lines that it names in
+// mutants (mutants.mjs).
 // The times depend on the machine and its load, so quote only the ratios.
 
 import { execFileSync, spawnSync } from "node:child_process";
@@ -18,6 +19,7 @@ import { fastEmptyRoom, view } from "../support/page.mjs";
 import { marking, puzzleCheck } from "./puzzles.mjs";
 import { seating } from "./seating.mjs";
 import { quantile, views } from "./views.mjs";
+import { whatIf } from "./what-if.mjs";
 import { workers } from "./workers.mjs";
 
 const out = resolve(process.argv[2]);
@@ -308,6 +310,7 @@ const PARTS = {
   views: inBrowser((browser, site) => views(browser, [site])),
   longest: inBrowser((browser, site) => longest(browser, [site])),
   workers: inBrowser(workers),
+  "what-if": inBrowser(whatIf),
 };
 const chosen = process.argv.length > 3 ? process.argv.slice(3) : Object.keys(PARTS);
 const unknown = chosen.find((name) => !Object.hasOwn(PARTS, name));
