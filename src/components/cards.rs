@@ -390,7 +390,7 @@ impl CardBuilder<'_> {
                 is_in_puzzle={props.room.is_puzzle()}
                 has_inspector={props.room.has_inspector}
                 round_share={props.view.round_bars.of_node(node.id).filter(|_| density == Density::Full).map(|bar| bar.share)}
-                typed_title={props.view.typed_title(node)}
+                typed_title={props.view.typed_title(&node)}
             />
         }
     }

@@ -56,6 +56,8 @@ struct Seek {
     failures_left: usize,
     /// Whether it leads to the moment at which a file or link opens.
     is_opening: bool,
+    /// Whether the user has given or planned a command since it began.
+    has_new_command: bool,
     /// Whether playback starts when it has arrived.
     plays_on: bool,
     /// The goal that the script makes a further mistake, if that ends it.
@@ -238,9 +240,10 @@ impl Session {
         !self.history.is_untouched() || self.history.can_redo()
     }
 
-    /// Returns whether a run that the user has given no command is seeking, as it does after a link to a moment was opened.
+    /// Returns whether the run is seeking and has no command that its link lacks, as after a link to a moment was opened.
     pub(crate) fn is_on_way_to_linked_moment(&self) -> bool {
-        self.is_seeking() && !self.is_edited()
+        let is_as_opened = |seek: &Seek| seek.is_opening && !seek.has_new_command;
+        self.seek.as_ref().is_some_and(is_as_opened) || self.is_seeking() && !self.is_edited()
     }
 
     /// Returns whether the position is where the run ended when it was recorded.
@@ -291,6 +294,7 @@ impl Session {
             given: None,
             failures_left: 0,
             is_opening: false,
+            has_new_command: false,
             plays_on: false,
             mistake: Goal::Nothing,
             progress_label,
@@ -740,6 +744,7 @@ impl Session {
     pub(crate) fn apply(&mut self, command: &Command) -> Result<Option<String>, String> {
         self.cancel_position_seek();
         let forked = self.history.begin(command)?;
+        self.note_new_command();
         if !self.history.advance_command(WORK_PER_LOOK) {
             self.finish_command(format!("Running {command}"));
         }
@@ -776,10 +781,17 @@ impl Session {
         let progress_label = format!("Running to {command}");
         let scheduled = self.history.schedule(moment, command);
         let forked = scheduled.map_err(|e| e.sentence)?;
+        self.note_new_command();
         if moment.at == self.run().now() && self.seek.is_none() {
             self.start_seek(SeekGoal::CatchUp, progress_label, moment.at);
         }
         Ok(forked)
+    }
+
+    fn note_new_command(&mut self) {
+        if let Some(seek) = &mut self.seek {
+            seek.has_new_command = true;
+        }
     }
 
     // -- saving and sharing --

@@ -305,7 +305,7 @@ fn a_reload_keeps_the_title_of_a_lessons_room() {
 }
 
 #[test]
-fn a_second_reload_during_a_long_seek_keeps_the_title_and_the_actions() {
+fn a_second_reload_during_a_long_seek_keeps_the_title_the_time_and_the_actions() {
     let mut tab = open("?lesson=ttl");
     tab.act(Action::Lesson(LessonAction::Leave));
     tab.give("set topology ring; new 30; set gossip 1s; run 1s");
@@ -323,6 +323,16 @@ fn a_second_reload_during_a_long_seek_keeps_the_title_and_the_actions() {
     assert_eq!(tab.model.session.title, "How far it goes");
     assert_eq!(tab.model.snapshot.now, now);
     assert!(!tab.model.session.history.edits().is_empty());
+
+    tab.begin_reload();
+    while tab.model.opening.is_some() {
+        tab.frame();
+    }
+    tab.send(crate::page::model::Event::Act(pressed("kill 8001")));
+    assert!(tab.model.session.is_seeking());
+    tab.reload();
+    let commands = super::undo::recording(&tab);
+    assert!(commands.iter().any(|it| it.ends_with("kill 8001")));
 }
 
 #[test]
