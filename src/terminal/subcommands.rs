@@ -216,7 +216,7 @@ fn sweep(arguments: &SweepArguments) -> Result<bool, String> {
         return Ok(true);
     };
     let count = runs.end - runs.start;
-    let (mut results, missing) = Results::open(path, sheet, &sweeping.grid, runs)?;
+    let (mut results, missing) = Results::open(path, sheet, &sweeping, runs)?;
     let mut done = count
         - missing
             .iter()

@@ -75,8 +75,28 @@ impl SweepTask {
         shard.of(self.grid.sweep().runs())
     }
 
-    /// Computes runs on all cores and passes on their results in order, each as soon as it is finished. Ends early if `take` returns
-    /// false. Notes on the results as a whole are printed if these are all runs of the sweep. Returns whether no command was refused.
+    /// Computes runs on all cores and passes on their results in order, each as soon as it is finished. Ends early if `take` returns false.
+    ///
+    /// # Errors
+    /// The first failure of a run or of `take`.
+    pub(super) fn compute(
+        &self,
+        runs: impl Iterator<Item = u64> + Send,
+        mut take: impl FnMut(&RunResult) -> Result<bool, String>,
+    ) -> Result<(), String> {
+        let file = &self.file;
+        let worker = || {
+            let grid = grid(file).map(|(grid, _)| grid);
+            move |run| {
+                let made = grid.as_ref().map_err(String::clone)?.made(run);
+                made.map_err(|why| format!("{}: {why}", file.name))
+            }
+        };
+        parallel::in_order(runs, worker, |row| take(&row?))
+    }
+
+    /// [Computes](Self::compute) runs, and prints notes on the results as a whole if these are all runs of the sweep. Returns whether no
+    /// command was refused.
     ///
     /// # Errors
     /// The first failure of a run or of `take`.
@@ -89,16 +109,7 @@ impl SweepTask {
         let mut account = Totals::default();
         let mut effects = Effects::of(&self.grid);
         let mut is_read = true;
-        let file = &self.file;
-        let worker = || {
-            let grid = grid(file).map(|(grid, _)| grid);
-            move |run| {
-                let made = grid.as_ref().map_err(String::clone)?.made(run);
-                made.map_err(|why| format!("{}: {why}", file.name))
-            }
-        };
-        parallel::in_order(runs, worker, |row| {
-            let row = &row?;
+        self.compute(runs, |row| {
             count += 1;
             account.add(&self.grid, row);
             effects.add(&self.grid, row);

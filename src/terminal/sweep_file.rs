@@ -6,6 +6,7 @@ use std::io::{self, BufRead as _, BufReader, Read as _, Write as _};
 use std::ops::Range;
 
 use super::output::{is_closed_pipe, say};
+use super::sweep::SweepTask;
 use super::sweep_table::SweepTable;
 use crate::base::rng::Fingerprint;
 use crate::experiments::sweep::{Grid, RunResult};
@@ -25,16 +26,24 @@ pub(super) struct Results<'a> {
 /// The content of a file of results.
 #[derive(Default)]
 struct Content {
-    /// The ends of the rows, by their beginnings. A sweep may list a value twice.
-    rows: BTreeMap<String, Vec<Fingerprint>>,
+    /// The rows, by their beginnings. A sweep may list a value twice.
+    rows: BTreeMap<String, Vec<Row>>,
     /// The bytes up to the end of the last whole row.
     length: u64,
     /// The row at which the sweep was interrupted.
     rest: String,
     /// Its table, if an earlier release wrote it.
     earlier: Option<SweepTable>,
-    /// Whether another release computed some of its rows.
-    has_rows_of_other_release: bool,
+    /// The measures of the runs that another release has computed. [`Self::missing`] moves them here from the rows.
+    of_other_release: BTreeMap<u64, Fingerprint>,
+}
+
+/// The fingerprints of a row.
+struct Row {
+    /// See [`SweepTable::is_end`].
+    end: Fingerprint,
+    /// Its measures, if another release has computed them.
+    of_other_release: Option<Fingerprint>,
 }
 
 impl<'a> Results<'a> {
@@ -45,7 +54,7 @@ impl<'a> Results<'a> {
     pub(super) fn open(
         path: &'a str,
         sheet: SweepTable,
-        grid: &Grid,
+        task: &SweepTask,
         runs: Range<u64>,
     ) -> Result<(Self, Vec<Range<u64>>), String> {
         let is_stream = fs::metadata(path).is_ok_and(|found| !found.is_file());
@@ -61,16 +70,23 @@ impl<'a> Results<'a> {
         let earlier = content.earlier.take();
 
         let sheet = earlier.unwrap_or(sheet);
-        let missing = content.missing(&sheet, grid, runs).map_err(refused)?;
-        if !sheet.names_scenario() {
-            let why = "is from an earlier release, so it cannot be checked that its rows are of this scenario; \
-                if you changed the scenario, name another file";
-            say(&format!("{path} {why}"));
-        } else if content.has_rows_of_other_release {
-            let why = "was begun by another release, with the same scenario and protocol; it is continued, \
-                and the column version tells the rows apart";
-            say(&format!("{path} {why}"));
+        let missing = content.missing(&sheet, &task.grid, runs).map_err(refused)?;
+        // A release may simulate or measure a run differently, and only the run itself can tell.
+        let stored = &content.of_other_release;
+        if !stored.is_empty() {
+            say(&format!(
+                "{path} has rows of another release; computing them again, to compare"
+            ));
         }
+        task.compute(stored.keys().copied(), |result| {
+            let line = sheet.row(&task.grid, result);
+            let measures = sheet.split(&line).map(|row| row.measures);
+            if measures == stored.get(&result.run).copied() {
+                Ok(true)
+            } else {
+                Err(refused("has other results than this release computes"))
+            }
+        })?;
         if !is_stream {
             file.set_len(content.length).map_err(|e| cannot(path, &e))?;
         }
@@ -173,8 +189,10 @@ impl Content {
                 .rows
                 .entry(row.beginning.to_owned())
                 .or_default()
-                .push(row.end);
-            content.has_rows_of_other_release |= !row.is_of_this_release;
+                .push(Row {
+                    end: row.end,
+                    of_other_release: (!row.is_of_this_release).then_some(row.measures),
+                });
             content.length += line.len() as u64;
             line = next()?;
         }
@@ -198,9 +216,13 @@ impl Content {
             let run = runs
                 .next()
                 .ok_or("has runs that are not part of this sweep")?;
-            let ends = self.rows.get_mut(&sheet.beginning(grid, run));
-            match (ends.and_then(Vec::pop), missing.last_mut()) {
-                (Some(end), _) if sheet.is_end(grid, run, end) => left -= 1,
+            let rows = self.rows.get_mut(&sheet.beginning(grid, run));
+            match (rows.and_then(Vec::pop), missing.last_mut()) {
+                (Some(row), _) if sheet.is_end(grid, run, row.end) => {
+                    let measures = row.of_other_release.map(|measures| (run, measures));
+                    self.of_other_release.extend(measures);
+                    left -= 1;
+                }
                 (Some(_), _) => return Err("has the results of another scenario or version"),
                 (None, Some(last)) if last.end == run => last.end += 1,
                 (None, _) => missing.push(run..run + 1),

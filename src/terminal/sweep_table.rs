@@ -24,6 +24,8 @@ pub(super) struct StoredRow<'a> {
     /// See [`SweepTable::beginning`].
     pub beginning: &'a str,
     pub is_of_this_release: bool,
+    /// A fingerprint of its measures.
+    pub measures: Fingerprint,
     /// See [`SweepTable::is_end`].
     pub end: Fingerprint,
 }
@@ -157,7 +159,7 @@ impl SweepTable {
     }
 
     /// Returns whether it has the column [`SCENARIO`].
-    pub(super) fn names_scenario(&self) -> bool {
+    fn names_scenario(&self) -> bool {
         !self.scenarios.is_empty()
     }
 
@@ -211,8 +213,8 @@ impl SweepTable {
         format!("{begin}{},", self.format.cells(&self.columns, &parameters))
     }
 
-    /// Returns whether this is the fingerprint of a run's settings and scenario in its row. It covers the version of the protocol, so rows
-    /// with the same end have the same results in every release. Up to 1.0.0, every row names the protocol of the first point.
+    /// Returns whether this is the fingerprint of a run's settings and scenario in its row, which cover the version of the protocol.
+    /// Up to 1.0.0, every row names the protocol of the first point.
     pub(super) fn is_end(&self, grid: &Grid, run: u64, stored: Fingerprint) -> bool {
         let (point, _) = grid.run(run);
         let columns = &self.columns[..self.columns.len() - self.later_measures];
@@ -239,6 +241,7 @@ impl SweepTable {
             .strip_suffix(row_end)?
             .rsplitn(self.later_measures + 1, ',')
             .last()?;
+        let later_measures = &line[end + about.len()..];
 
         let our_version = self
             .format
@@ -246,6 +249,7 @@ impl SweepTable {
         Some(StoredRow {
             beginning: &line[..measures],
             is_of_this_release: line[version..end - 1] == our_version,
+            measures: fingerprint(&[&line[measures..version], later_measures].concat()),
             end: fingerprint(about),
         })
     }

@@ -151,7 +151,7 @@ fn runs_and_sweeps_tell_of_what_they_do_not_use() {
 }
 
 #[test]
-fn a_file_of_an_earlier_release_is_continued_in_its_columns_with_a_warning() {
+fn a_file_of_an_earlier_release_is_continued_in_its_columns() {
     for (name, json, whole) in [
         ("earlier.csv", "", include_str!("earlier.csv")),
         ("earlier.jsonl", "--json", include_str!("earlier.jsonl")),
@@ -159,7 +159,7 @@ fn a_file_of_an_earlier_release_is_continued_in_its_columns_with_a_warning() {
         for length in [whole.len() * 2 / 3, whole.len()] {
             write(name, &whole[..length]);
             let (_, notes) = done(&format!("sweep - {json} --output {name}"), SWEEP);
-            assert!(notes.contains("it cannot be checked"), "{notes}");
+            assert!(notes.contains("has rows of another release"), "{notes}");
             // A file with rows of both versions is continued too.
             done(&format!("sweep - {json} --output {name}"), SWEEP);
             assert_eq!(
@@ -184,7 +184,7 @@ fn a_file_that_ends_with_the_scenario_is_continued_in_its_columns() {
         write(name, &whole[..whole.len() * 2 / 3]);
         let line = format!("sweep - {json} --output {name}");
         let (_, notes) = done(&line, SWEEP);
-        assert!(!notes.contains("cannot be checked"), "{notes}");
+        assert!(!notes.contains("another release"), "{notes}");
         assert_eq!(read(name), whole);
 
         let said = refused(&arguments(&line), &SWEEP.replace("run 2s", "run 3s"));
@@ -202,14 +202,14 @@ fn a_sweep_in_which_no_run_agrees_names_the_fault() {
 }
 
 #[test]
-fn a_file_that_another_release_began_is_continued_with_a_warning() {
+fn a_file_that_another_release_began_is_continued() {
     for (name, json) in [("begun.csv", ""), ("begun.jsonl", "--json")] {
         let (whole, _) = done(&format!("sweep - {json}"), SWEEP);
         let line = format!("sweep - {json} --output {name}");
         let begun = whole[..whole.len() * 2 / 3].replace(env!("CARGO_PKG_VERSION"), "0.3.0");
         write(name, &begun);
         let (_, notes) = done(&line, SWEEP);
-        assert!(notes.contains("was begun by another release"), "{notes}");
+        assert!(notes.contains("has rows of another release"), "{notes}");
         assert_eq!(
             read(name).replace("0.3.0", env!("CARGO_PKG_VERSION")),
             whole
@@ -217,6 +217,31 @@ fn a_file_that_another_release_began_is_continued_with_a_warning() {
         write(name, &begun.replace("flooding@1", "flooding@0"));
         let said = refused(&arguments(&line), SWEEP);
         assert!(said.contains("another scenario or version"), "{said}");
+    }
+}
+
+#[test]
+fn a_file_is_refused_if_another_release_has_measured_a_run_differently() {
+    let (whole, _) = done("sweep -", SWEEP);
+    let whole = whole.replace(env!("CARGO_PKG_VERSION"), "0.3.0");
+    let lines = Vec::from_iter(whole.lines());
+    let columns = Vec::from_iter(lines[0].split(','));
+
+    // Measures stand on both sides of the columns about the scenario.
+    for measure in ["first_detection_s", "messages_to_agree"] {
+        let column = columns.iter().position(|name| *name == measure);
+        let mut cells = Vec::from_iter(lines[2].split(','));
+        cells[column.expect(measure)] = "103";
+        let changed = whole.replace(lines[2], &cells.join(","));
+
+        for rows in [&changed, &changed[..changed.len() - 9]] {
+            write("measured.csv", rows);
+            let output = fed(&arguments("sweep - --output measured.csv"), SWEEP);
+            let said = text(&output.stderr);
+            assert_eq!(output.status.code(), Some(2), "{measure}: {said}");
+            assert!(said.contains("has other results than"), "{said}");
+            assert_eq!(read("measured.csv"), rows);
+        }
     }
 }
 
