@@ -5,6 +5,7 @@ use super::outcome::outcome;
 use super::results::{Results, goes_on, has_total};
 use crate::analysis::question::Phrase;
 use crate::base::english::capital;
+use crate::base::time::Span;
 use crate::experiments::what_if::Reading;
 use crate::protocol::safeguard::{Price, Quantity, Safeguard};
 
@@ -35,6 +36,8 @@ pub(crate) struct Answer {
     pub danger: Quantity,
     /// No value of the number makes a difference in the visitor's room.
     pub is_untested: bool,
+    /// See [`Results::repair`].
+    pub repair: Option<Span>,
 }
 
 /// What the headline is about.
@@ -77,6 +80,7 @@ impl Evidence {
             .join(" "),
             charts: self.charts(danger),
             danger,
+            repair: self.results.repair,
         }
     }
 

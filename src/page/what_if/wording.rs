@@ -83,7 +83,7 @@ impl Results {
             "the room"
         };
         match quantity {
-            Quantity::Time => format!("{} after {written}", self.goal()),
+            Quantity::Time => format!("{} after a median of {written}", self.goal()),
             Quantity::Messages | Quantity::Bytes if self.is_rate => {
                 format!("{sender} sends {amount} a second")
             }
@@ -91,7 +91,7 @@ impl Results {
                 format!("a node sends {amount}")
             }
             Quantity::Messages if self.is_per_book => {
-                format!("the book, with announcements and requests, takes {amount}")
+                format!("spreading the book takes {amount}")
             }
             Quantity::Messages | Quantity::Bytes => format!("it takes {amount}"),
             Quantity::LeftOut => format!("the book misses {written} of the nodes"),

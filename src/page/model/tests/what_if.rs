@@ -2,6 +2,7 @@
 
 use super::fits::{choose, named};
 use super::{Tab, UNDO, caption, open};
+use crate::base::time::SimTime;
 use crate::experiments::sweep::Gauge;
 use crate::network::Loss;
 use crate::page::action::{Action, StageAction, View};
@@ -306,6 +307,36 @@ fn a_typed_change_is_timed_from_the_heal_names_what_it_resets_and_has_no_rate_fo
         act(&mut tab, WhatIfAction::Type(change.to_owned()));
         assert_says(&tab, words);
     }
+}
+
+#[test]
+#[cfg_attr(feature = "quick-tests", ignore)]
+fn the_remarks_say_how_much_later_than_the_book_the_repair_is() {
+    let remarks = |lines| {
+        let tab = asked("flooding", lines, "the protocol", "Rumor mongering");
+        view(&tab).remarks.clone()
+    };
+    let thawed = remarks("run 8s; freeze edsger; book ada Kim; run 1s; thaw edsger; run 10s");
+    assert_eq!(
+        thawed[1],
+        "The median times begin at the repair, 1.0 s later."
+    );
+    let healthy = remarks("run 8s; book ada Kim; run 10s");
+    assert!(!healthy.concat().contains("repair"), "{healthy:?}");
+}
+
+#[test]
+fn another_run_is_compared_with_your_room() {
+    let mut tab = open("?explore");
+    tab.give("run 8s; freeze edsger; book ada Kim; run 10s");
+    tab.act(Action::Time(TimeAction::Seek(SimTime::from_micros(
+        9_000_000,
+    ))));
+    tab.give("thaw edsger; run 10s");
+    tab.act(Action::Stage(StageAction::View(View::Compare)));
+    finish(&mut tab);
+    assert_says(&tab, "In run A, 1 of 5 has not heard");
+    assert_says(&tab, "In your room, all 5 hear");
 }
 
 #[test]

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::{Inquiry, nearest_first};
 use crate::base::english::{counted, listed};
-use crate::base::time::tenths;
+use crate::base::time::{elapsed, tenths};
 use crate::command::Command;
 use crate::experiments::what_if::SEEDS;
 use crate::page::action::Action;
@@ -22,7 +22,15 @@ use crate::page::what_if::view::{Values, WhatIfView};
 impl Inquiry {
     /// Returns what differs between the two rooms besides the change, and what the budget has left out, a sentence each.
     fn remarks(&self) -> Vec<String> {
-        let mut remarks = [vec![self.pair.counted.clone()], self.pair.remarks.clone()].concat();
+        let mut remarks = vec![self.pair.counted.clone()];
+        let repair = self.answer.as_ref().and_then(|answer| answer.repair);
+        remarks.extend(repair.map(|later| {
+            format!(
+                "The median times begin at the repair, {} later.",
+                elapsed(later)
+            )
+        }));
+        remarks.extend(self.pair.remarks.clone());
         remarks.extend(self.pair.first_book.map(str::to_owned));
         remarks.extend(self.dependants());
         let lost = named(self.pair.left_out.iter().chain(self.sides.refused()));

@@ -119,9 +119,9 @@ fn harm_leads_and_then_time_and_then_cost() {
             "With B, somebody is left out in 12 of 20 runs, here. With A, in none.",
             "With B, a living node is declared dead in 9 of 20 runs, here. With A, in none. Somebody is left out in 12 of 20 runs, \
              against none without the change.",
-            "With B, all have heard after 2.1 s instead of 4.1 s, here.",
-            "With B, it takes 50 messages instead of 100, here. All have heard after 4.1 s, either way.",
-            "With B, little changes here. All have heard after 4.1 s, either way.",
+            "With B, all have heard after a median of 2.1 s instead of 4.1 s, here.",
+            "With B, it takes 50 messages instead of 100, here. All have heard after a median of 4.1 s, either way.",
+            "With B, little changes here. All have heard after a median of 4.1 s, either way.",
         ]
     );
     assert_eq!(
@@ -339,7 +339,7 @@ fn a_harm_that_both_values_usually_have_comes_first() {
             },
             None
         ),
-        format!("{harm} With B, all have heard after 8.1 s instead of 4.1 s, here.")
+        format!("{harm} With B, all have heard after a median of 8.1 s instead of 4.1 s, here.")
     );
     assert_eq!(
         strong(bad, Some(false)),
