@@ -111,7 +111,6 @@ impl Model {
         });
 
         if let Some(showcase) = self.route.showcase() {
-            self.features.stored_runs.withdraw_offer();
             self.queue.clear();
             self.selection.node = None;
             self.load(showcase.index, None);

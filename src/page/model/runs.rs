@@ -139,6 +139,7 @@ impl Model {
         self.note_room();
         let note = self.run_note();
         self.features.stored_runs.set_open(None);
+        self.features.stored_runs.withdraw_offer();
         self.features.first_minute.set_path(None);
 
         ParkedRun {

@@ -153,6 +153,25 @@ fn a_stored_run_offers_no_task_that_its_room_would_refuse() {
 }
 
 #[test]
+fn the_offer_of_the_last_run_ends_with_the_room_that_it_was_made_in() {
+    let browser = Browser::default();
+    let mut first = browser.open("?explore");
+    first.give("freeze grace");
+    first.wait(1_000);
+    let key = browser.storage.keys(PREFIX).unwrap().remove(0);
+
+    for action in [
+        Action::Runs(RunAction::BringBack(key)),
+        scenario("lossy-room"),
+    ] {
+        let mut later = browser.open("?explore");
+        assert_eq!(later.model.caption().second_line, "Welcome back.");
+        later.act(action);
+        assert_ne!(later.model.caption().second_line, "Welcome back.");
+    }
+}
+
+#[test]
 fn a_damaged_stored_run_is_reported_and_deleted() {
     let browser = Browser::default();
     browser
