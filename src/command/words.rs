@@ -175,7 +175,17 @@ impl fmt::Display for Line<'_> {
 }
 #[cfg(test)]
 mod tests {
-    use crate::command::{GRAMMAR, NodeRef, Statement, parse};
+    use crate::command::{Command, GRAMMAR, NodeRef, Statement, parse};
+
+    #[test]
+    fn a_range_is_narrowed_to_its_nodes_except_in_a_schedule() {
+        let narrowed = |line: &str| {
+            let command: Command = line.parse().expect(line);
+            command.narrowed(&|port| port <= 8003).to_string()
+        };
+        assert_eq!(narrowed("kill 8002..8009"), "kill 8002..8003");
+        assert!(narrowed("every 10s for 2s freeze 8002..8009").contains("8002..8009"));
+    }
 
     #[test]
     fn every_node_of_every_example_is_seen() {

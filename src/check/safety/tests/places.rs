@@ -124,6 +124,19 @@ fn a_resolver_that_is_too_quick_for_a_thousand_nodes_is_a_flaw() {
 }
 
 #[test]
+fn a_resolver_that_is_too_quick_gets_the_wait_of_the_manual_as_advice() {
+    let text = format!("{RESOLVER}akka.cluster.split-brain-resolver.stable-after = 4s");
+    let report = checked(&text, "", among(5, 2.0)).report();
+    let lines = Vec::from_iter(report.advice.iter().map(|advice| &advice.line));
+    assert!(
+        lines
+            .iter()
+            .any(|line| line.ends_with("stable-after = 20s")),
+        "{lines:?}"
+    );
+}
+
+#[test]
 fn the_advice_for_a_thousand_nodes_has_no_flaw_itself() {
     let text = format!(
         "{RESOLVER}akka.cluster.split-brain-resolver.stable-after = 5s\nakka.cluster.failure-detector.acceptable-heartbeat-pause = 10s"
@@ -135,4 +148,14 @@ fn the_advice_for_a_thousand_nodes_has_no_flaw_itself() {
         .find(|it| it.line.contains("stable-after"))
         .expect("advice");
     assert!(advice.line.contains("30s"), "{}", advice.line);
+}
+
+#[test]
+fn the_defaults_of_loki_are_named_if_a_file_may_be_of_another_product() {
+    let text = "memberlist:\n  join_members: [a]\n  rejoin_interval: 1m\n";
+    for (system, is_named) in [("", true), ("mimir", false)] {
+        let setup = Values::of(&read(text, system), among(5, 2.0)).setup();
+        let notes = setup.expect("a model").notes.concat();
+        assert_eq!(notes.contains("defaults of Loki"), is_named, "{notes}");
+    }
 }

@@ -238,3 +238,16 @@ fn a_playing_room_is_announced_once_and_not_from_behind_what_if() {
     );
     assert_eq!(announcements("?explore&view=compare"), []);
 }
+
+#[test]
+fn a_note_ends_when_the_visitor_moves_in_time_but_not_while_a_menu_holds_it() {
+    let mut tab = open("?explore");
+    tab.model.feedback.notes.push("a note".to_owned());
+
+    tab.act(Action::Time(TimeAction::Wait(true)));
+    tab.act(Action::Time(TimeAction::Wait(false)));
+    assert_eq!(tab.model.feedback.notes.len(), 1);
+
+    tab.act(Action::Time(TimeAction::StepEvent));
+    assert!(tab.model.feedback.notes.is_empty());
+}

@@ -185,3 +185,19 @@ fn a_room_that_has_hardly_grown_has_no_lesson_about_growth() {
         );
     }
 }
+
+#[test]
+fn the_command_bar_says_that_a_step_has_given_several_commands() {
+    let mut tab = open("");
+    tab.act(tell("Kim"));
+    tab.wait(2_000);
+    let before = tab.model.session.run().commands().len();
+    tab.act(Step::Grow.action());
+
+    let earlier = tab.model.session.run().commands().len() - before - 1;
+    let echo = tab.model.feedback.echo.text();
+    assert!(
+        echo.contains(&format!("after {earlier} commands")),
+        "{echo}"
+    );
+}

@@ -6,9 +6,11 @@ use super::fits::{choose, click, named};
 use super::{Tab, UNDO, caption, open};
 use crate::analysis::joining::add_node_command;
 use crate::base::time::SimTime;
+use crate::draw::geometry::Density;
 use crate::message::NodeId;
 use crate::page::action::{Action, StageAction, View};
 use crate::page::caption::Button;
+use crate::page::cards::action::CardsAction;
 use crate::page::cards::contents::CardView;
 use crate::page::cards::geometry::table::TableColumns;
 use crate::page::cards::row_state::StateNote;
@@ -670,4 +672,18 @@ fn a_room_with_riders_says_what_carries_them() {
         let said = settled(named(name)).model.caption().second_line;
         assert!(said.contains("Piggyback carries the books, on"), "{said}");
     }
+}
+
+#[test]
+fn a_card_that_is_scrolled_into_sight_of_a_playing_room_catches_up_at_once() {
+    let mut tab = open("?explore");
+    tab.give("new 55");
+    tab.act(Action::Cards(CardsAction::Density(Some(Density::Full))));
+    tab.act(Action::Cards(CardsAction::InSight(0..2)));
+    tab.model.play();
+    tab.wait(10_000);
+
+    let stale = cards(&tab).remove(40);
+    tab.act(Action::Cards(CardsAction::InSight(39..42)));
+    assert_ne!(cards(&tab)[40], stale);
 }

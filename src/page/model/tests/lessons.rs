@@ -163,3 +163,45 @@ fn a_sweep_from_a_protocol_of_a_plan_keeps_that_room() {
         (Place::Experiments, &title)
     );
 }
+
+#[test]
+fn the_legend_of_a_playing_lesson_keeps_a_kind_of_message_that_it_has_had() {
+    let mut tab = played("# at 40s: Done.\n# answer: All.", 0);
+    tab.act(Action::Lesson(LessonAction::Next));
+
+    let mut has_messages = Vec::new();
+    while tab.model.features.lesson.step_context().is_playing {
+        let figure = tab.model.features.lesson.figure().expect("a picture");
+        has_messages.push(figure.keys.iter().any(|(class, _)| *class == "sent-news"));
+        tab.frame();
+    }
+    assert!(has_messages.contains(&true) && has_messages.is_sorted());
+}
+
+#[test]
+fn the_key_that_goes_on_gives_a_hint_only_in_a_puzzle_that_is_untried_or_lost() {
+    let mut tab = open("?lesson=narrow");
+    let onward = |tab: &Tab| tab.model.features.lesson.onward_action();
+    assert_eq!(onward(&tab), LessonAction::Hint);
+
+    tab.act(Action::Lesson(LessonAction::Move(0)));
+    assert_eq!(onward(&tab), LessonAction::Next);
+
+    tab.act(Action::Lesson(LessonAction::Finish));
+    tab.wait(60_000);
+    assert_eq!(onward(&tab), LessonAction::Hint);
+}
+
+#[test]
+fn a_screen_reader_hears_of_moves_left_only_while_a_puzzle_waits_for_one() {
+    let mut tab = open("?lesson=narrow");
+    let has_moves = |tab: &mut Tab| {
+        let texts = tab.model.lend(|features, cx| features.lesson.texts(cx));
+        texts.contains(&"2 moves left".to_owned())
+    };
+    assert!(has_moves(&mut tab));
+
+    tab.act(Action::Lesson(LessonAction::Finish));
+    tab.wait(60_000);
+    assert!(!has_moves(&mut tab));
+}

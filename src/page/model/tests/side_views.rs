@@ -12,11 +12,13 @@ use crate::base::time::SimTime;
 use crate::draw::svg::Shape;
 use crate::page::action::{Action, StageAction, View};
 use crate::page::messages::action::MessagesAction;
+use crate::page::side_views::default_book;
 use crate::page::side_views::room_facts::RoomFacts;
 use crate::page::spread::action::SpreadAction;
 use crate::page::spread::book_chart;
 use crate::page::spread::book_curve::BookCurve;
 use crate::page::subject::action::FollowAction;
+use crate::page::time::action::TimeAction;
 
 fn show(tab: &mut Tab, view: View) {
     tab.act(Action::Stage(StageAction::View(view)));
@@ -700,4 +702,50 @@ fn the_caption_counts_from_the_last_change_as_the_measures_do() {
         "{}",
         super::caption(&tab)
     );
+}
+
+#[test]
+fn messages_has_only_the_arrows_of_the_run_that_is_open() {
+    let mut tab = open("?explore");
+    tab.give("protocol flooding over swim; run 8s");
+    show(&mut tab, View::Lanes);
+    let past = SimTime::from_micros(1_000_000);
+    tab.act(Action::Time(TimeAction::Seek(past)));
+    tab.give("kill grace; run 7s");
+
+    let lanes = |tab: &Tab| Rc::clone(&tab.model.features.side_views.messages().view().lanes);
+    let forked = lanes(&tab);
+    show(&mut tab, View::Both);
+    show(&mut tab, View::Lanes);
+    assert_eq!(forked, lanes(&tab));
+}
+
+#[test]
+fn a_reload_keeps_the_view() {
+    let mut tab = open("?explore");
+    tab.give("kill grace; run 2s");
+    show(&mut tab, View::Curves);
+    tab.reload();
+    assert_eq!(tab.model.stage.view, View::Curves);
+}
+
+#[test]
+fn a_view_without_a_picture_computes_no_flying_messages() {
+    let mut tab = open("?explore");
+    tab.give("gossip ada");
+    assert!(!tab.model.animation.frame().dots.is_empty());
+
+    show(&mut tab, View::Curves);
+    tab.give("gossip grace");
+    assert!(tab.model.animation.frame().dots.is_empty());
+}
+
+#[test]
+fn the_views_follow_a_book_by_themselves_only_if_the_room_is_about_books() {
+    for (protocol, has_book) in [("flooding", true), ("flooding over swim", false)] {
+        let mut tab = open("?explore");
+        tab.give(&format!("protocol {protocol}; run 12s"));
+        let book = default_book(tab.model.session.run(), &tab.model.room);
+        assert_eq!(book.is_some(), has_book, "{protocol}");
+    }
 }

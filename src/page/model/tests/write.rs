@@ -227,3 +227,15 @@ fn the_part_write_of_a_plan_is_the_five_steps_whatever_was_written_last() {
         Assignment::BuiltIn
     );
 }
+
+#[test]
+fn a_run_with_a_script_that_is_opened_beside_the_editor_shows_its_code_there() {
+    let code = "fn on_timer() { }";
+    let mut tab = open("?write");
+    let file = format!("script mine \"{code}\"\nnew 3\n");
+    tab.send(Event::Read("room.txt".to_owned(), Ok(file.into())));
+    tab.wait(1_000);
+
+    let writing = tab.model.features.write.writing().expect("the editor");
+    assert_eq!(writing.code(), code);
+}

@@ -5,6 +5,7 @@ use crate::base::time::Span;
 use crate::experiments::what_if::{Cost, Finding, Reading};
 use crate::message::NodeId;
 use crate::page::what_if::answer::{Answer, Evidence};
+use crate::page::what_if::outcome::outcome;
 use crate::page::what_if::results::Results;
 use crate::protocol::guide::Entry;
 use crate::protocol::safeguard::Quantity;
@@ -391,4 +392,23 @@ fn rooms_of_different_sizes_are_compared_by_the_traffic_of_one_node() {
         ..results(&[USUAL; 2])
     };
     assert_eq!(results.figure(Quantity::Messages, 0), Some(12.5));
+}
+
+#[test]
+fn the_verb_agrees_with_the_number_of_false_verdicts() {
+    let results = results(&[USUAL]);
+    let (_, Reading::Measured(finding, cost)) = results.columns[0][0] else {
+        panic!("a measured run");
+    };
+    for (false_verdicts, words) in [(1, "there is 1 "), (2, "there are 2 ")] {
+        let reading = Reading::Measured(
+            Finding {
+                false_verdicts,
+                ..finding
+            },
+            cost,
+        );
+        let said = outcome(results.focus, &reading);
+        assert!(said.starts_with(words), "{said}");
+    }
 }
